@@ -1,10 +1,10 @@
-import Link from 'next/link';
 import { Done } from '#components/home/done.tsx';
 import { GoodLuck, HowDidItGo } from '#components/home/ending.tsx';
 import { Tonight as TonightSteps } from '#components/home/tonight.tsx';
 import { CalendarLink } from '#components/plan/calendar-link.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { LastMorningSummary } from '#components/progress/last-morning.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
 import type { LocalDay } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
@@ -45,8 +45,8 @@ export default async function HomePage() {
         <ChangedLessons changed={changed} />
         {who.guest && (
           <p className="mt-10 text-sm text-muted">
-            Saved without an account. <Link href="/phone">Open on my phone</Link> or{' '}
-            <Link href="/sign-up">sign up</Link>.
+            Saved without an account. <Anchor href="/phone">Open on my phone</Anchor> or{' '}
+            <Anchor href="/sign-up">sign up</Anchor>.
           </p>
         )}
       </article>
@@ -128,11 +128,11 @@ function ChangedLessons({ changed }: { changed: Awaited<ReturnType<typeof change
     <p className="my-4 text-sm text-muted">
       {slugs.length === 1 ? (
         <>
-          <Link href={`/lessons/${slugs[0]}`}>{title}</Link> has changed since you read it.
+          <Anchor href={`/lessons/${slugs[0]}`}>{title}</Anchor> has changed since you read it.
         </>
       ) : (
         <>
-          <Link href="/lessons">{slugs.length} pages of the lessons</Link> have changed since you read them.
+          <Anchor href="/lessons">{slugs.length} pages of the lessons</Anchor> have changed since you read them.
         </>
       )}
     </p>

@@ -58,7 +58,8 @@ export default async function ProgressPage(): Promise<ReactNode> {
   const morning = await loadLastMorning(userId, overview, day);
   const begun = overview.rows.findIndex((row) => row === nextChapterOf(overview) && row.reading !== 'unread');
   const reading = overview.readWords || (begun >= 0 && `Chapter ${begun + 1} begun`);
-  const recall = recallInWords(overview.recall, overview.interview, day.date);
+  const forecast = overview.forecastRecall();
+  const recall = recallInWords(forecast, overview.interview, day.date);
   return (
     <article className="page page-wide">
       <NewDay today={day} />
@@ -80,7 +81,7 @@ export default async function ProgressPage(): Promise<ReactNode> {
       </p>
       <Forwards links={formerAnchors} />
       {morning && <LastMorningSummary {...morning} isReviewed={coming?.length === 0} />}
-      <Totals totals={totalsOf(overview)} className="mt-3 lg:mt-5 lg:-mb-3.5 lg:gap-x-11" />
+      <Totals totals={totalsOf(overview, forecast.today)} className="mt-3 lg:mt-5 lg:-mb-3.5 lg:gap-x-11" />
       <div className="mt-5 grid grid-cols-1 gap-x-11 gap-y-7 lg:mt-7 lg:grid-cols-3">
         <Answers {...overview} />
         <Mistakes {...overview} day={day} calibration={calibrationOf([...overview.predictions, ...quizAnswers])} />
@@ -123,12 +124,12 @@ function EmptyPart({ text, children }: { readonly text: string; readonly childre
 }
 
 /** Each stands above its section. */
-function totalsOf({ answers, mistakes, recall }: Overview): readonly LargeNumber[] {
+function totalsOf({ answers, mistakes }: Overview, known: number): readonly LargeNumber[] {
   const ready = answers.filter(({ state }) => state === 'ready').length;
   return [
     [ready || answers.length, 'answer', ready ? 'ready' : 'begun', 'No interview answer yet'],
     [mistakes.length, 'mistake', 'to fix', 'Nothing to fix'],
-    [recall.today, 'card', 'known', 'No card known yet'],
+    [known, 'card', 'known', 'No card known yet'],
   ];
 }
 

@@ -5,6 +5,7 @@ import { flushSync } from 'react-dom';
 import { TextArea } from '#components/sync/text-area.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { keyOf } from '#components/ui/shortcut.ts';
+import { onChange } from '#lib/browser/offline/on-change.ts';
 import { catchUpNote, type NoteKey, statusOf, subscribeToNotes, writeNote, writtenText } from '#lib/browser/notes.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
@@ -29,11 +30,16 @@ export function NoteField({ text, isFresh = false, ...key }: NoteKey & { text: s
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
 
+  const isOpen = openFor === key.about;
   useEffect(() => {
+    const catchUp = (): Promise<boolean> => catchUpNote(key.about);
     // What this tab remembers from an earlier page may be older than `text`.
-    if (!isFresh || writtenText(key.about) !== undefined) void catchUpNote(key.about);
-    return onReturn(() => catchUpNote(key.about));
-  }, [key.about, isFresh]);
+    const isCurrent = isFresh && !isOpen && writtenText(key.about) === undefined;
+    if (!isOpen) return onChange(catchUp, { isCurrent, isImmediate: true });
+    // The first keys after a pause wait for the text, so an open field does not ask first whether it has changed.
+    void catchUp();
+    return onReturn(catchUp);
+  }, [key.about, isFresh, isOpen]);
   // After a join on another device, the note can arrive before this tab knows its new user.
   useEffect(() => userChanged.subscribe(() => catchUpNote(key.about)), [key.about]);
 
@@ -42,7 +48,7 @@ export function NoteField({ text, isFresh = false, ...key }: NoteKey & { text: s
     field.current?.focus();
   }
 
-  if (shown === '' && openFor !== key.about) {
+  if (shown === '' && !isOpen) {
     return (
       <Button variant="plain" size="small" className="px-0! print:hidden" onClick={open}>
         Add a note

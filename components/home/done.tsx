@@ -1,9 +1,10 @@
 // The end of an evening: the fence, the answer to say, and tomorrow's question.
-import Link from 'next/link';
+
 import type { ReactNode } from 'react';
 import { EndStaleEvening } from '#components/plan/evening-bar.tsx';
 import { EveningPosts } from '#components/plan/evening-posts.tsx';
 import { StartButton } from '#components/plan/start-button.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { addDays } from '#lib/day.ts';
 import { capitalised, morningInWords, type Names, type Post, postOf, purposeOf } from '#lib/plan/posts.ts';
@@ -70,7 +71,7 @@ export function Done({
       {next === interview && (
         <p>
           Your interview is tomorrow. The morning has {morningInWords(morningLessons, names)} and your{' '}
-          <Link href="/cheat-sheet">cheat sheet</Link>.
+          <Anchor href="/cheat-sheet">cheat sheet</Anchor>.
         </p>
       )}
     </PageHeader>

@@ -12,8 +12,6 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { gradeInLesson, lessonGradeOf } from '#lib/browser/lesson-grades.ts';
-import { refreshMe } from '#lib/browser/me.ts';
-import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { keeping } from '#lib/browser/save.ts';
 import type { Card } from '#lib/cards/card.ts';
 import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
@@ -34,7 +32,6 @@ export function StarterCards({ cards, again }: { cards: readonly Card[]; again: 
   }
   function grade(id: string, given: GradeNumber): void {
     gradeInLesson(id, given);
-    void outbox.flush().then(refreshMe);
     setUngraded(ungradedNow);
     holdFocus(id);
   }

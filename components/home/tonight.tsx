@@ -1,11 +1,12 @@
 // The home page of a learner with a plan: what to do tonight, how long it takes, and one button.
-import Link from 'next/link';
+
 import type { ReactNode } from 'react';
 import { EveningPosts } from '#components/plan/evening-posts.tsx';
 import { EveningSteps } from '#components/plan/evening-steps.tsx';
 import { LinkToLeftOut } from '#components/plan/left-out.tsx';
 import { type AcceptOffer, OfferForm } from '#components/plan/offer-form.tsx';
 import { StartButton } from '#components/plan/start-button.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import type { OfferedMinutes } from '#lib/plan/planner/cuts.ts';
 import {
@@ -50,7 +51,7 @@ function Lead({
   if (interview === null) {
     return (
       <p>
-        No interview date. <Link href="/plan">Set one</Link>
+        No interview date. <Anchor href="/plan">Set one</Anchor>
       </p>
     );
   }
@@ -86,7 +87,7 @@ export function Tonight(props: TonightProps): ReactNode {
       />
       {offersPlacement && (
         <p className="mt-4 text-[0.9375rem] text-muted">
-          Know some of this? <Link href="/quiz/placement">Skip what you know</Link>, 3 min
+          Know some of this? <Anchor href="/quiz/placement">Skip what you know</Anchor>, 3 min
         </p>
       )}
     </>

@@ -18,7 +18,7 @@ import {
   useEvening,
   usePageStep,
 } from '#lib/browser/evening.ts';
-import { onReturn } from '#lib/browser/offline/on-return.ts';
+import { onChange } from '#lib/browser/offline/on-change.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { listen } from '#lib/listen.ts';
 import { minReadingMs } from '#lib/plan/reading-place.ts';
@@ -117,8 +117,15 @@ export function EveningBar() {
   // Another device may be further.
   useEffect(() => {
     if (!isShown) return;
-    void fetchEvening().then(() => location.pathname === here && notePage(here, true));
-    return onReturn(fetchEvening, { isCostly: true });
+    let hasJustOpened = true;
+    async function catchUp(): Promise<boolean> {
+      const isFirst = hasJustOpened;
+      hasJustOpened = false;
+      const isAnswered = await fetchEvening();
+      if (isFirst && location.pathname === here) notePage(here, true);
+      return isAnswered;
+    }
+    return onChange(catchUp, { isImmediate: true });
   }, [isShown, here]);
 
   function next() {
@@ -157,6 +164,7 @@ export function EveningBar() {
         <>
           <div className="mx-auto flex min-h-[2.875rem] max-w-[72rem] items-center gap-4 px-[1.125rem] text-[0.9375rem]">
             <Link
+              prefetch={false}
               href="/"
               onClick={leaveEvening}
               className="inline-flex min-h-11 items-center text-muted no-underline hover:text-ink"

@@ -1,8 +1,8 @@
 'use client';
 // Draws each evening as a post whose height is its minutes: cards are hollow, lessons grey, answers solid. A missed
 // evening is a gap. Touch, the mouse and the arrow keys select an evening and show what it is for.
-import Link from 'next/link';
 import { useState } from 'react';
+import { Anchor } from '#components/ui/anchor.tsx';
 import {
   doneInWords,
   drawnPosts,
@@ -69,9 +69,9 @@ export function EveningPosts({
         <p>
           Interview,{' '}
           {change ? (
-            <Link href="/plan" className="text-muted hover:text-ink">
+            <Anchor href="/plan" className="text-muted hover:text-ink">
               {shortDate(interview)}
-            </Link>
+            </Anchor>
           ) : (
             shortDate(interview)
           )}

@@ -2,9 +2,9 @@
 // The answers of a round: those that the server has, those that wait in this browser, and those given on this page.
 import { useRouter } from 'next/navigation';
 import { useEffect, useLayoutEffect, useState } from 'react';
+import { onChange } from '#lib/browser/offline/on-change.ts';
 import { nextTime, rowsNamed, saveDraftRows } from '#lib/browser/drafts/store.ts';
 import { askAgain } from '#lib/browser/me.ts';
-import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { answersTo, type GivenAnswer, isRight, type RoundAnswer, type RoundQuestion } from '#lib/quiz/round-state.ts';
@@ -49,8 +49,15 @@ export function useRound(questions: readonly RoundQuestion[], saved: readonly Ro
   useEffect(() => {
     lastVisit = visit;
   }, [visit]);
-  // Offline, a refresh would replace this page by the browser's error page.
-  useEffect(() => onReturn(async () => (await askAgain()) && router.refresh(), { isCostly: true }), [router]);
+  useEffect(() => {
+    async function catchUp(): Promise<boolean> {
+      // Offline, a refresh would replace this page by the browser's error page.
+      const isOnline = await askAgain();
+      if (isOnline) router.refresh();
+      return isOnline;
+    }
+    return onChange(catchUp);
+  }, [router]);
   // As on the server, a wrong answer goes before a right one from another device.
   const known = [...visit.given, ...saved].toSorted((one, two) => Number(one.correct) - Number(two.correct));
   return { ...visit, answers: answersTo(questions, known), change: setVisit };

@@ -2,7 +2,8 @@
 // Starts background.ts on every page. Renders nothing.
 import { usePathname, useRouter } from 'next/navigation';
 import { useEffect, useRef, useState } from 'react';
-import { askAgain, useMe } from '#lib/browser/me.ts';
+import { onChange } from '#lib/browser/offline/on-change.ts';
+import { askAgain, askIfChanged, useMe } from '#lib/browser/me.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { userNamedIn } from '#lib/browser/storage/browser-user.ts';
 import { watchResets } from '#lib/browser/storage/tab-reset.ts';
@@ -22,13 +23,12 @@ export function Sync(): null {
   /** Each user is reported once. Repeating it on the next page could undo a sign-out in another tab. */
   const reported = useRef('');
   const [retries, setRetries] = useState(0);
-  useEffect(() => {
-    async function catchUp(): Promise<void> {
-      // If the browser could not follow the server, the same answer has to start it again.
-      if ((await askAgain()) && !reported.current) setRetries((before) => before + 1);
-    }
-    return onReturn(catchUp, { isCostly: true });
-  }, []);
+  useEffect(() => onChange(askIfChanged), []);
+  useEffect(
+    // If the browser could not follow the server, the same answer has to start it again.
+    () => onReturn(async () => !reported.current && (await askAgain()) && setRetries((before) => before + 1)),
+    [],
+  );
   // biome-ignore lint/correctness/useExhaustiveDependencies: each page starts it again
   useEffect(() => {
     const stop = new AbortController();

@@ -12,11 +12,13 @@ const pagesWithCounts = ['/', '/progress', '/account', '/review/deck', '/review/
 /** Starts at the request for the page, since another tab may send before this script has loaded. */
 let currentAt = Date.now() - performance.now();
 
-function showArrival(refreshPage: () => void): void {
+/** `hasMarks` if this tab has sent the work, since its reply has brought them. */
+function showArrival(refreshPage: () => void, hasMarks = false): void {
   const arrivedAt = Number(readLocal(arrivalsKey));
   // A time in the future is from before the clock was set back.
   if (!(arrivedAt > currentAt && arrivedAt <= Date.now())) return;
   currentAt = arrivedAt;
+  if (hasMarks && !pagesWithCounts.includes(location.pathname)) return;
   void askAgain().then((isOnline) => isOnline && pagesWithCounts.includes(location.pathname) && refreshPage());
 }
 
@@ -35,7 +37,7 @@ export function watchArrivals(refreshPage: () => void, signal: AbortSignal): voi
     // The clock may have been corrected when the network came back.
     currentAt = 0;
     if (reviewLacks(arrived.splice(0))) location.reload();
-    else showArrival(refreshPage);
+    else showArrival(refreshPage, true);
   });
   signal.addEventListener('abort', unsubscribe);
   window.addEventListener('storage', ({ key }) => key === arrivalsKey && showArrival(refreshPage), { signal });

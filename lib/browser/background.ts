@@ -3,9 +3,10 @@ import { answered } from './outbox/operation-store.ts';
 import './notes.ts';
 import { watchArrivals } from './arrivals.ts';
 import { refreshCopy, storedCopy } from './deck-copy.ts';
-import { askAgain, refreshMe, savedEvent } from './me.ts';
+import { askAgain, savedEvent } from './me.ts';
+import { noteChanges } from './offline/on-change.ts';
 import { type Answered, outbox } from './outbox/outbox.ts';
-import { browserUser, isStoredGuest, visitor } from './storage/browser-user.ts';
+import { browserUser, isStoredGuest } from './storage/browser-user.ts';
 import { askToPersist } from './storage/persist.ts';
 
 export { followServer } from './switch-user.ts';
@@ -26,10 +27,14 @@ function answerTrouble(): void {
   if (trouble === 'wrong-user' && isStoredGuest(browserUser())) void askAgain();
 }
 
-/** The page has to learn that a draft has made the visitor a guest. */
-function noticeNewGuest(done: readonly Answered[]): void {
-  if (done.some(({ kind }) => kind === 'draft') && browserUser().id === visitor.id) refreshMe();
+/** The server counts another tab's work as that of the tab which sends it. */
+function noticeOtherTabs(done: readonly Answered[]): void {
+  if (done.some(({ isOwn }) => !isOwn)) noteChanges(undefined);
 }
+
+/** The copy takes in grades by itself, an interview says when it has made cards, and the others change no card. */
+const leavesCopyBehind = (one: Answered): boolean =>
+  !('cardId' in one) && !['draft', 'first-try', 'move'].includes(one.kind);
 
 export async function keepInSync(refreshPage: () => void, signal: AbortSignal): Promise<void> {
   if (signal.aborted) return;
@@ -44,7 +49,9 @@ export async function keepInSync(refreshPage: () => void, signal: AbortSignal): 
     );
   }
   watchArrivals(refreshPage, signal);
-  for (const listener of [answerTrouble, noticeNewGuest]) signal.addEventListener('abort', outbox.subscribe(listener));
+  const syncIfBehind = (done: readonly Answered[]): unknown => done.some(leavesCopyBehind) && sync();
+  for (const listener of [answerTrouble, noticeOtherTabs, syncIfBehind])
+    signal.addEventListener('abort', outbox.subscribe(listener));
   window.addEventListener(savedEvent, sync, { signal });
   window.addEventListener('online', sync, { signal });
   document.addEventListener('visibilitychange', sync, { signal });

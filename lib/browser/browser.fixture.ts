@@ -48,6 +48,7 @@ export async function openTab() {
     ...(await import('./hand-over.ts')),
     ...(await import('./interview.ts')),
     ...(await import('./notes.ts')),
+    ...(await import('./storage/tab-reset.ts')),
     ...(await import('./switch-user.ts')),
   };
 }

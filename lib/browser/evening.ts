@@ -150,16 +150,20 @@ export function takeOver(sent: ShownEvening | null): void {
   set(seen && indexOfStep(evening, seen) === currentStep(evening) ? withProgress(evening, seen.done) : evening);
 }
 
-export async function fetchEvening(): Promise<void> {
+/** Resolves to whether it has taken the server's state. */
+export async function fetchEvening(): Promise<boolean> {
   if (hasUnsentSteps()) await outbox.flush();
-  if (hasUnsentSteps()) return;
+  if (hasUnsentSteps()) return false;
   const endedBefore = stepsEnded;
   try {
     const response = await fetch('/api/tonight');
     const sent = (await response.json()) as ShownEvening | null;
     // A slow reply would open a step again that has ended since.
-    if (response.ok && stepsEnded === endedBefore) takeOver(sent);
+    if (!response.ok || stepsEnded !== endedBefore) return false;
+    takeOver(sent);
+    return true;
   } catch {
     // Offline, this browser's state stays.
+    return false;
   }
 }

@@ -37,12 +37,15 @@ export async function fetchReview(query: string): Promise<ReviewData | null> {
   return fetchJson(`/api/study?${query}`, { signal: AbortSignal.timeout(timeoutMs) });
 }
 
-/** The cards that have a newer version on the server. One with an operation that waits gets that in its receipt. */
-export async function fetchChangedCards(cards: readonly SessionCard[]): Promise<readonly ChangedCard[]> {
+/**
+ * The cards that have a newer version on the server, or null if it does not answer. One with an operation that waits
+ * gets that in its receipt.
+ */
+export async function fetchChangedCards(cards: readonly SessionCard[]): Promise<readonly ChangedCard[] | null> {
   const query = new URLSearchParams(cards.map(({ id, version }) => [id, String(version)]));
   const reply = await fetchJson<CardStatesReply>(`/api/card-states?${query}`, {
     signal: AbortSignal.timeout(timeoutMs),
   });
   const waiting = new Set(outbox.waiting().map(cardIdOf));
-  return reply?.viewerId === browserUser().id ? reply.changed.filter(({ cardId }) => !waiting.has(cardId)) : [];
+  return reply?.viewerId === browserUser().id ? reply.changed.filter(({ cardId }) => !waiting.has(cardId)) : null;
 }

@@ -46,6 +46,29 @@ test.each([guest, visitor].flatMap((user) => Object.keys(waysOut).map((way) => [
   },
 );
 
+test('a guest who gets the browser back has their cookie before any tab loads again, and then loads once', async () => {
+  setUser(guest);
+  await follow(bob, { hasDeclinedGuest: true });
+  await vi.runOnlyPendingTimersAsync();
+  const leaving = await openTab();
+  const other = await openTab();
+  vi.mocked(location.reload).mockClear();
+  const found = Promise.withResolvers();
+  vi.stubGlobal('fetch', async () => ({ ok: true, json: () => found.promise }));
+  const left = leaving.forgetSignedOut();
+  other.reloadIfOutdated();
+  await vi.advanceTimersByTimeAsync(500);
+  expect([document.body.hidden, vi.mocked(location.reload).mock.calls]).toEqual([true, []]);
+  found.resolve({ kind: 'found', proof: guest.proof });
+  await left;
+  // As at the storage's event.
+  other.reloadIfOutdated();
+  await vi.advanceTimersByTimeAsync(100);
+  await follow({ id: guest.id, guest: true });
+  await vi.advanceTimersByTimeAsync(100);
+  expect(location.reload).toHaveBeenCalledTimes(2);
+});
+
 test('an account’s unsent words outlast its sign-out and the next person’s, and are sent for it alone', async () => {
   await write('Ada’s');
   for (const next of [bob, ada]) {

@@ -1,12 +1,14 @@
 // What happens when the browser passes to another person: an account leaves, or one signs in and declines the guest's
 // progress. Unsent work stays under its owner's id, where nobody else sees or sends it, and every tab is reset.
 // storage/clear.ts lists all that stays.
+import type { GuestReply } from '#lib/sync/me.ts';
 import { isPlace } from '#lib/sync/operation.ts';
 import { localRows, mergeLocal, removeLocal } from './drafts/local.ts';
 import { moveReleasedCode } from './drafts/released-code.ts';
 import { liveDrafts, moveOldDrafts } from './drafts/store.ts';
 import { leaveEvening } from './evening.ts';
 import { dropRefusedNotes, requeueRefusedNotes } from './notes.ts';
+import { fetchJson } from './offline/fetch-json.ts';
 import { answered, ownedBy, unsent } from './outbox/operation-store.ts';
 import { outbox } from './outbox/outbox.ts';
 import {
@@ -20,7 +22,7 @@ import {
 import { clearCopies, clearSettings } from './storage/clear.ts';
 import { readLocal, writeLocal } from './storage/local-store.ts';
 import { forgetSteps } from './storage/review-storage.ts';
-import { isTabOutdated, leaveFor, reloadIfOutdated, resetTabs } from './storage/tab-reset.ts';
+import { isTabOutdated, leaveFor, maxReturnMs, reloadIfOutdated, resetTabs } from './storage/tab-reset.ts';
 
 /** The guests whose progress an account has declined. The last one gets the browser back when nobody is signed in. */
 const declinedKey = 'fencepost-declined-guests';
@@ -54,7 +56,7 @@ function takeDeclinedGuest(): BrowserUser {
   const last = guests.at(-1) ?? visitor;
   writeLocal(declinedKey, guests.length > 1 ? guests.slice(0, -1) : null);
   if (last.id === visitor.id) moveWork(absentVisitorId, visitor.id);
-  return { ...last, isReturning: true };
+  return { ...last, isReturning: true, awaitsCookie: isStoredGuest(last) };
 }
 
 /** Deletes what the server can give the user again. */
@@ -85,13 +87,33 @@ function isWriting(): boolean {
   return Boolean(field?.isContentEditable || (field?.nodeName === 'TEXTAREA' && field.value));
 }
 
+/** Has the server open the guest's session again if it is lost, and stores their proof. Null without an answer. */
+export async function findGuest({ id, proof }: BrowserUser, timeoutMs = 10_000): Promise<GuestReply | null> {
+  const body = JSON.stringify({ id, proof });
+  const reply = await fetchJson<GuestReply>('/api/guest', {
+    method: 'POST',
+    body,
+    signal: AbortSignal.timeout(timeoutMs),
+  });
+  const user = browserUser();
+  if (reply?.kind === 'found' && user.id === id && user.guest) writeLocal(userKey, { ...user, proof: reply.proof });
+  return reply;
+}
+
+/** The tabs wait for the cookie before they load again. */
+async function reopenGuest(guest: BrowserUser): Promise<void> {
+  const reply = await findGuest(guest, maxReturnMs);
+  const isReturning = reply?.kind !== 'found' || reply.next !== undefined;
+  if (browserUser().id === guest.id) writeLocal(userKey, { ...browserUser(), isReturning, awaitsCookie: undefined });
+}
+
 async function passTo(next: BrowserUser, former: BrowserUser, keepsThisTab = false): Promise<void> {
   const wasWriting = isWriting();
   const cleared = forgetPerson(former.id);
   const user = next.id === visitor.id ? takeDeclinedGuest() : next;
   writeLocal(userKey, user.id === visitor.id ? null : user);
   resetTabs({ exceptThis: keepsThisTab && user.id === next.id });
-  await cleared;
+  await Promise.all([cleared, user.awaitsCookie && reopenGuest(user)]);
   // After a reload, the rest of the sentence would go into the next person's draft.
   if (wasWriting) leaveFor('/sign-in');
   else reloadIfOutdated();

@@ -35,7 +35,8 @@ export type InterviewStore = {
   readonly say: (speech: Speech) => Promise<string | null>;
   /** Takes a copy from the server, however old. */
   readonly receive: (stored: Interview) => void;
-  readonly catchUp: () => Promise<void>;
+  /** Resolves to whether the server answered. */
+  readonly catchUp: () => Promise<boolean>;
 };
 
 /** After this time the conversation goes on without the server. */
@@ -75,11 +76,12 @@ export function openInterview(rubric: Rubric, first: Interview, address: Intervi
     changed.emit();
   }
 
-  async function catchUp(): Promise<void> {
+  async function catchUp(): Promise<boolean> {
     const reply = await fetchJson<{ interview?: Interview }>(
       `/api/attempt?question=${address.questionId}&id=${address.attemptId}`,
     );
     show(reply?.interview);
+    return reply !== null;
   }
 
   outbox.subscribe((done) => {

@@ -2,8 +2,12 @@
 // The learner's own marks on a page (name, cards due, lessons read). Pages are rendered ahead of time and the same for
 // all users, so the browser fetches these once for all components of the page.
 import { useCallback, useSyncExternalStore } from 'react';
+import type { ChangesReply } from '#lib/sync/change-marks.ts';
 import type { Me } from '#lib/sync/me.ts';
 import { followLevel } from './depth.ts';
+import { fetchJson } from './offline/fetch-json.ts';
+import { changeCount, noteChanges, tabHeaders } from './offline/on-change.ts';
+import { askWithSaves, type MeRequest } from './outbox/post.ts';
 import { noteServerTime } from './storage/server-time.ts';
 
 type Entry = {
@@ -11,7 +15,7 @@ type Entry = {
   /** How many requests were sent, and the number of the one that `value` came from. */
   asked: number;
   answered: number;
-  /** Something was saved while no component used this entry. */
+  /** It was never asked for, or something was saved while no component used it. */
   stale: boolean;
   readonly listeners: Set<() => void>;
 };
@@ -33,39 +37,72 @@ async function showStored(entry: Entry, number: number): Promise<void> {
   if (stored && entry.answered < number) show(entry, stored);
 }
 
-async function fetchMe(address: string): Promise<Me | null> {
+/** The entries by their lesson. That of no lesson has the empty name. */
+function entryOf(lesson: string): Entry {
+  const entry = entries.get(lesson) ?? { value: null, asked: 0, answered: 0, stale: true, listeners: new Set() };
+  entries.set(lesson, entry);
+  return entry;
+}
+
+/** What `changeCount` was when the newest answer arrived. */
+let countAtAnswer = -1;
+
+/** One answer serves all these lessons, and the header. The rest is fetched when it is shown. */
+function shownLessons(): readonly string[] {
+  for (const entry of entries.values()) if (entry.listeners.size === 0) entry.stale = true;
+  return [...entries].flatMap(([lesson, { listeners }]) => (lesson && listeners.size > 0 ? lesson : []));
+}
+
+/** Returns the function that takes the answer, or null if there is none. */
+function beginAsking(lessons: readonly string[]): (value: Me | null) => void {
+  const asked = [...lessons, ''].map(entryOf).map((entry) => {
+    entry.asked += 1;
+    entry.stale = false;
+    return { entry, number: entry.asked, timer: setTimeout(showStored, patienceMs, entry, entry.asked) };
+  });
+  return (value) => {
+    countAtAnswer = value ? changeCount('work') : -1;
+    for (const { entry, number, timer } of asked) {
+      clearTimeout(timer);
+      if (!value) void showStored(entry, number);
+      else if (number > entry.answered) {
+        entry.answered = number;
+        if (value.depth) followLevel(value.depth);
+        show(entry, value);
+      }
+    }
+  };
+}
+
+/** Fetches what the page shows. Resolves to whether the server answered. */
+export async function askAgain(): Promise<boolean> {
+  const lessons = shownLessons();
+  const take = beginAsking(lessons);
   const sentAt = Date.now();
-  const response = await fetch(address, {
-    headers: { Accept: 'application/json' },
+  const query = lessons.length > 0 ? `?lesson=${encodeURIComponent(lessons.join())}` : '';
+  const reply = await fetchJson<Me & ChangesReply>(`/api/me${query}`, {
+    headers: { Accept: 'application/json', ...tabHeaders },
     signal: AbortSignal.timeout(timeoutMs),
   });
-  if (!response.ok) return null;
-  const { now, ...value } = (await response.json()) as Me & { readonly now: number };
-  noteServerTime(now, sentAt, Date.now());
-  return value;
+  noteChanges(reply?.changes);
+  if (reply) noteServerTime(reply.now, sentAt, Date.now());
+  take(reply);
+  return reply !== null;
 }
 
-/** Whether the server answered. */
-async function ask(address: string, entry: Entry): Promise<boolean> {
-  entry.asked += 1;
-  entry.stale = false;
-  const number = entry.asked;
-  const timer = setTimeout(showStored, patienceMs, entry, number);
-  const value = await fetchMe(address).catch(() => null);
-  clearTimeout(timer);
-  if (!value) void showStored(entry, number);
-  else if (number > entry.answered) {
-    entry.answered = number;
-    if (value.depth) followLevel(value.depth);
-    show(entry, value);
-  }
-  return value !== null;
-}
+/** The same, unless the last answer already has every change that this tab knows of. */
+export const askIfChanged = async (): Promise<boolean> => countAtAnswer === changeCount('work') || askAgain();
 
-function entryOf(address: string): Entry {
-  const entry = entries.get(address) ?? { value: null, asked: 0, answered: 0, stale: false, listeners: new Set() };
-  entries.set(address, entry);
-  return entry;
+function askWithSave(): MeRequest {
+  const lessons = shownLessons();
+  return {
+    query: { lesson: lessons.join() },
+    take(value) {
+      // The page may have changed meanwhile.
+      if (value && shownLessons().every((one) => lessons.includes(one))) beginAsking(lessons)(value);
+      else void askAgain();
+    },
+  };
 }
 
 const onServer = () => null;
@@ -73,30 +110,21 @@ const onServer = () => null;
 /**
  * The learner's marks, or null until they are fetched. With `lesson`, they include the answers given in that lesson.
  */
-export function useMe(lesson?: string): Me | null {
-  const address = lesson === undefined ? '/api/me' : `/api/me?lesson=${encodeURIComponent(lesson)}`;
+export function useMe(lesson = ''): Me | null {
   const subscribe = useCallback(
     (listener: () => void) => {
-      const entry = entryOf(address);
+      const entry = entryOf(lesson);
       entry.listeners.add(listener);
-      if (entry.asked === 0 || entry.stale) void ask(address, entry);
+      askWithSaves(askWithSave);
+      // The parts of a page subscribe together, and then need one request.
+      queueMicrotask(() => entry.stale && entry.listeners.size > 0 && askAgain());
       return () => {
         entry.listeners.delete(listener);
       };
     },
-    [address],
+    [lesson],
   );
-  return useSyncExternalStore(subscribe, () => entryOf(address).value, onServer);
-}
-
-/** Fetches what the page shows now, and the rest when it is shown. Resolves to whether the server answered. */
-export async function askAgain(): Promise<boolean> {
-  const asked: Promise<boolean>[] = [];
-  for (const [address, entry] of entries) {
-    if (entry.listeners.size > 0) asked.push(ask(address, entry));
-    else entry.stale = true;
-  }
-  return (await Promise.all(asked)).includes(true);
+  return useSyncExternalStore(subscribe, () => entryOf(lesson).value, onServer);
 }
 
 /** Shows a number of due cards that the page knows without asking. */
@@ -113,7 +141,7 @@ export const savedEvent = 'fencepost-saved';
 
 let isRefreshDue = false;
 
-/** To call after something was saved. Also renews the copy of the deck. Calls in the same moment count as one. */
+/** To call after a save outside the outbox. Also renews the copy of the deck. Calls in the same moment count as one. */
 export function refreshMe(): void {
   if (isRefreshDue) return;
   isRefreshDue = true;

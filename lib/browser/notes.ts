@@ -2,7 +2,6 @@
 import { retyped } from '#lib/sync/cursor.ts';
 import type { Receipt, WorkInputs } from '#lib/sync/operation.ts';
 import { draftsKey } from './drafts/local.ts';
-import { refreshMe } from './me.ts';
 import { fetchJson } from './offline/fetch-json.ts';
 import { unsent } from './outbox/operation-store.ts';
 import { outbox, shortPauseMs } from './outbox/outbox.ts';
@@ -37,7 +36,6 @@ const unsentNote = (about: string) =>
     .findLast(({ input }) => input.about === about);
 
 outbox.subscribe((done) => {
-  if (done.some(({ kind }) => kind === 'note')) refreshMe();
   for (const one of done) {
     if (one.kind !== 'note' || unsentNote(one.input.about)) continue;
     const { input, answer } = one;
@@ -108,18 +106,23 @@ function retype(about: string, fresh?: string): void {
   writeNote({ viewerId: waiting.owner, about }, fresh ?? stale, retyped(stale, waiting.input.text, fresh ?? stale));
 }
 
-/** Takes the server's text, with what was typed here meanwhile. Once that is sent, its receipt brings both. */
-export async function catchUpNote(about: string): Promise<void> {
+/**
+ * Takes the server's text, with what was typed here meanwhile. Once that is sent, its receipt brings both. Resolves to
+ * whether the server answered.
+ */
+export async function catchUpNote(about: string): Promise<boolean> {
   const receipt = receipts.get(about);
-  if (receipt?.kind === 'no-such-subject') return;
+  if (receipt?.kind === 'no-such-subject') return true;
   const before = writtenText(about);
   catchingUp.add(about);
   retype(about);
   const stored = await fetchNote(about);
   catchingUp.delete(about);
   const fresh = stored?.viewerId === browserUser().id && receipts.get(about) === receipt ? stored.text : undefined;
-  if (openEdit(about)) return retype(about, fresh);
-  if (fresh === undefined || writtenText(about) !== before) return;
-  written.set(about, fresh);
-  changed.emit();
+  if (openEdit(about)) retype(about, fresh);
+  else if (fresh !== undefined && writtenText(about) === before) {
+    written.set(about, fresh);
+    changed.emit();
+  }
+  return stored !== null;
 }

@@ -1,6 +1,5 @@
 // Saves work through the outbox, for a screen that goes on when the server has answered.
 import type { Receipt, Work } from '#lib/sync/operation.ts';
-import { refreshMe } from './me.ts';
 import { outbox } from './outbox/outbox.ts';
 import { newId } from './storage/id.ts';
 import { serverTime } from './storage/server-time.ts';
@@ -17,8 +16,6 @@ export function save(work: Work, maxWaitMs = defaultMaxWaitMs, id = newId()): Pr
       if (!receipt) return;
       unsubscribe();
       resolve(receipt);
-      // An interview asks when it has made cards.
-      if (work.kind !== 'move') refreshMe();
     });
     outbox.push({ ...work, id, at: serverTime() });
     void outbox.flush().then(() => {

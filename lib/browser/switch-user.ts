@@ -5,6 +5,7 @@ import {
   claimUnowned,
   declineGuest,
   dropDraftsOf,
+  findGuest,
   forgetCopies,
   forgetPerson,
   forgetSignedOut,
@@ -14,7 +15,6 @@ import {
   noteDeclined,
   noteSessionEnd,
 } from './hand-over.ts';
-import { fetchJson } from './offline/fetch-json.ts';
 import { answered, unsent } from './outbox/operation-store.ts';
 import { outbox } from './outbox/outbox.ts';
 import {
@@ -82,19 +82,6 @@ export async function switchUser(next: BrowserUser): Promise<void> {
   await forgetCopies(former.id);
 }
 
-/** Has the server open the guest's session again if it is lost, and stores their proof. Null without an answer. */
-async function findGuest({ id, proof }: BrowserUser): Promise<GuestReply | null> {
-  const body = JSON.stringify({ id, proof });
-  const reply = await fetchJson<GuestReply>('/api/guest', {
-    method: 'POST',
-    body,
-    signal: AbortSignal.timeout(10_000),
-  });
-  const user = browserUser();
-  if (reply?.kind === 'found' && user.id === id && user.guest) writeLocal(userKey, { ...user, proof: reply.proof });
-  return reply;
-}
-
 /** Asks what has become of this browser's guest, and hands their work to the user who has the rest of it. */
 async function followGuest(known: BrowserUser): Promise<GuestReply['kind'] | 'unanswered'> {
   const reply = await findGuest(known);
@@ -104,7 +91,7 @@ async function followGuest(known: BrowserUser): Promise<GuestReply['kind'] | 'un
   if (browserUser().id !== known.id || isTabOutdated()) return kind;
   if (kind === 'found' && next) await switchUser({ ...next, guest: true });
   if (kind === 'found' && known.isReturning) {
-    // Every tab has loaded without the cookie, and so shows a visitor's page.
+    // The server was slow, so every tab has loaded without the cookie and shows a visitor's page.
     writeLocal(userKey, { ...browserUser(), isReturning: undefined });
     resetTabs();
     reloadIfOutdated();

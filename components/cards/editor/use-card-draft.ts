@@ -1,8 +1,8 @@
 // What the editor's fields show: the draft, or without one the card as the server has it now.
 import { useEffect, useState } from 'react';
+import { onChange } from '#lib/browser/offline/on-change.ts';
 import { cardDraftPrefix, fetchCardText, recoverEdits } from '#lib/browser/drafts/cards.ts';
 import { type Draft, useDraft } from '#lib/browser/drafts/use-draft.ts';
-import { onReturn } from '#lib/browser/offline/on-return.ts';
 import type { EditedText } from '#lib/cards/own-card.ts';
 
 export type CardFields = Pick<EditedText, 'front' | 'back' | 'changedAt'> & { readonly tags: string };
@@ -30,7 +30,12 @@ export function useCardDraft({ cardId, draftName, text }: OpenedCard, isBusy: bo
   const [opened] = useState(fieldsOf(text));
   const [stored, setStored] = useState(opened);
   useEffect(() => {
-    if (cardId) return onReturn(() => fetchCardText(cardId).then((now) => now && setStored(fieldsOf(now))));
+    async function catchUp(id: string): Promise<boolean> {
+      const now = await fetchCardText(id);
+      if (now) setStored(fieldsOf(now));
+      return now !== undefined;
+    }
+    if (cardId) return onChange(() => catchUp(cardId));
     void recoverEdits();
   }, [cardId]);
 

@@ -28,7 +28,8 @@ export function useOutbox(
     for (const one of answered) if ('cardId' in one) onAnswer(one, one.answer);
     const { waiting, trouble } = outbox.state;
     // The header is counted again once for each offline grade, and not for each retry.
-    if (waiting === 0 && answered.length === 0) return;
+    // The reply to any other work brings the count.
+    if (waiting === 0 && !answered.some((one) => 'cardId' in one && !one.waited)) return;
     if (waiting > 0 && (trouble !== 'offline' || waiting === counted.current)) return;
     counted.current = waiting;
     const isPlain = waiting === 0 && answered.every(({ waited, answer }) => !waited && answer.kind === 'saved');

@@ -2,7 +2,7 @@
 // Connects the state of a review to the clock and the outbox.
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { logAnswer } from '#components/quiz/save-answer.ts';
-import { onReturn } from '#lib/browser/offline/on-return.ts';
+import { onChange } from '#lib/browser/offline/on-change.ts';
 import type { OutboxState } from '#lib/browser/outbox/outbox.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { serverTime } from '#lib/browser/storage/server-time.ts';
@@ -89,7 +89,7 @@ export function useSession(page: SessionProps): ReviewSession {
     // The bar counts neither chosen cards nor more than today's share. An essential may be a visitor's first grade.
     () => (page.chosen || page.hasEssentials || location.search ? 0 : cardsLeft(store.state(), page.now).length),
   );
-  useEffect(() => onReturn(() => catchUp(store, page.now)), [store, page.now]);
+  useEffect(() => onChange(() => catchUp(store, page.now)), [store, page.now]);
   const current = shownCard(state);
   const last = held ? undefined : stepToUndo(state);
 

@@ -6,8 +6,6 @@ import { LessonGrades } from '#components/cards/lesson-grades.tsx';
 import { useKeys } from '#components/question/keys.ts';
 import { useTask } from '#components/ui/lesson-screen.ts';
 import { gradeInLesson, lessonGradeOf } from '#lib/browser/lesson-grades.ts';
-import { refreshMe } from '#lib/browser/me.ts';
-import { outbox } from '#lib/browser/outbox/outbox.ts';
 import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
 
 /** `children` are the question, as a summary, and the answer. `more` goes under the grade, except in an evening. */
@@ -32,7 +30,6 @@ export function GradedAnswer({ cardId, children, more }: Props): ReactNode {
 
   function grade(chosen: GradeNumber): void {
     gradeInLesson(cardId, chosen);
-    void outbox.flush().then(refreshMe);
     setGiven(lessonGradeOf(cardId));
     // The pressed button is gone.
     status.current?.focus({ preventScroll: true });

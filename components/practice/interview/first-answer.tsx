@@ -3,9 +3,9 @@
 import { useRouter } from 'next/navigation';
 import { useActionState, useEffect, useState } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
+import { onChange } from '#lib/browser/offline/on-change.ts';
 import { refreshMe } from '#lib/browser/me.ts';
 import { fetchJson } from '#lib/browser/offline/fetch-json.ts';
-import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { answerSeconds } from '#lib/practice/clock.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
 import { UnusedDrafts } from '../unused-drafts.tsx';
@@ -27,9 +27,10 @@ export function FirstAnswer({ id, questionId, latestHref, save, post }: Props) {
   const [newerHref, setNewerHref] = useState<string>();
   useEffect(
     () =>
-      onReturn(async () => {
+      onChange(async () => {
         const reply = await fetchJson<{ href?: string }>(`/api/attempt?question=${questionId}`);
         if (reply?.href && reply.href !== latestHref) setNewerHref(reply.href);
+        return reply !== null;
       }),
     [questionId, latestHref],
   );

@@ -1,9 +1,9 @@
 'use client';
 // Connects the screens of one attempt to its store.
 import { useEffect, useState, useSyncExternalStore } from 'react';
+import { onChange } from '#lib/browser/offline/on-change.ts';
 import { type InterviewAddress, type InterviewStore, openInterview, type Snapshot } from '#lib/browser/interview.ts';
 import { refreshMe } from '#lib/browser/me.ts';
-import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { type Interview, stampsOf } from '#lib/practice/interview/interview.ts';
 import type { OfferedModel } from '#lib/practice/model/service.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
@@ -29,7 +29,13 @@ function storeOf({ questionId, attemptId, rubric, interview }: SavedInterview): 
   return store;
 }
 
-const onServer = { subscribe: () => () => {}, press() {}, receive() {}, async catchUp() {}, say: async () => null };
+const onServer = {
+  subscribe: () => () => {},
+  press() {},
+  receive() {},
+  catchUp: async () => true,
+  say: async () => null,
+};
 
 export function useInterview(saved: SavedInterview): LiveInterview {
   const { interview } = saved;
@@ -39,11 +45,8 @@ export function useInterview(saved: SavedInterview): LiveInterview {
   );
   const snapshot = useSyncExternalStore(store.subscribe, store.read, () => rendered);
   useEffect(() => store.receive(interview), [store, interview]);
-  useEffect(() => {
-    // The outbox may have saved a move since this page was rendered.
-    void store.catchUp();
-    return onReturn(store.catchUp);
-  }, [store]);
+  // At once too, since the outbox may have saved a move since this page was rendered.
+  useEffect(() => onChange(store.catchUp, { isImmediate: true }), [store]);
   const cardCount = snapshot.interview.cards?.length;
   // The site's header counts the cards that are due.
   useEffect(() => {

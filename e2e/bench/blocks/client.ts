@@ -1,5 +1,6 @@
 // A visitor or learner who sends requests as the pages do. A request that does not succeed stops the benchmark.
 import { randomUUID } from 'node:crypto';
+import { tabHeader } from '#lib/sync/change-marks.ts';
 import { type Receipt, visitorId } from '#lib/sync/operation.ts';
 import { actionNamed, callAction } from '../../support/site/server-actions.ts';
 import { sessionCookie } from '../../support/site/stored-learner.ts';
@@ -7,8 +8,8 @@ import { zone } from '../review/learners.ts';
 
 export type Client = {
   send(path: string, body?: BodyInit): Promise<Buffer>;
-  /** `expected` is a part of the answer. Without it, every operation has to be saved. */
-  save(operations: object | readonly object[], expected?: string): Promise<void>;
+  /** `expected` is a part of the answer. Without it, every operation has to be saved. `me` asks for the marks too. */
+  save(operations: object | readonly object[], expected?: string, me?: object): Promise<void>;
   act(name: string, input: object, expected: string): Promise<string>;
   postForm(name: string, fields: Readonly<Record<string, string>>): Promise<void>;
 };
@@ -20,7 +21,11 @@ function expecting(expected: string, answer: Buffer): string {
 
 export function clientOf(address: string, token?: string): Client {
   const cookies = new Map([['fencepost-zone', zone], ...(token ? [[sessionCookie, token] as const] : [])]);
-  const headers = (): Record<string, string> => ({ cookie: [...cookies].map((pair) => pair.join('=')).join('; ') });
+  const tab = randomUUID();
+  const headers = (): Record<string, string> => ({
+    cookie: [...cookies].map((pair) => pair.join('=')).join('; '),
+    [tabHeader]: tab,
+  });
   async function read(response: Response): Promise<Buffer> {
     if (response.status >= 400) throw new Error(`${response.url} answered ${response.status}`);
     for (const line of response.headers.getSetCookie()) {
@@ -35,9 +40,9 @@ export function clientOf(address: string, token?: string): Client {
     read(await fetch(address + path, { headers: headers(), ...(body && { method: 'POST', body }) }));
   return {
     send,
-    async save(given, expected) {
+    async save(given, expected, me) {
       const operations = [given].flat().map((operation) => ({ ...operation, reviewId: randomUUID() }));
-      const answer = await send('/api/reviews', JSON.stringify({ viewerId: visitorId, operations }));
+      const answer = await send('/api/reviews', JSON.stringify({ viewerId: visitorId, operations, me }));
       const { answers } = JSON.parse(expecting(expected ?? '"answered"', answer)) as { answers: readonly Receipt[] };
       const unsaved = expected ? -1 : operations.findIndex((_, at) => answers[at]?.kind !== 'saved');
       if (unsaved >= 0)

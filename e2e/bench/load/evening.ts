@@ -1,6 +1,7 @@
 // What one learner's browser asks of the server in an evening of 25 minutes: 60 cards, a lesson and an interview.
+// It follows a recording of Chromium's requests.
 import { randomUUID } from 'node:crypto';
-import { costlyRestMs } from '#lib/browser/offline/on-return.ts';
+import { restAfterSaveMs } from '#lib/browser/offline/on-change.ts';
 import { dateAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
@@ -14,7 +15,7 @@ import { countedPoints } from '#lib/practice/verdict/score.ts';
 import { maxAskedStates } from '#lib/sync/card-states.ts';
 import { placePrefix } from '#lib/sync/draft.ts';
 import { zone } from '../review/learners.ts';
-import { type EveningRequest, get, getDrafts, read, save, saveDraft, typing } from './request.ts';
+import { type EveningRequest, get, getDrafts, read, save, saveDraft, saveWithMarks, typing } from './request.ts';
 
 export const eveningSeconds = 25 * 60;
 const grades = 60;
@@ -26,10 +27,8 @@ const screens = 25;
 const secondsPerScreen = 20;
 /** The other follow-ups are answered aloud. */
 const writtenReplies = 2;
-/** In each part, the learner looks at another app once, and the tab catches up this long after the part began. */
+/** In each part, the learner looks at another app once, and the tab asks what has changed this long after it began. */
 const returnSecond = 200;
-/** The learner pauses at each card, screen and question. The touch after that catches up, and this often in full. */
-const secondsPerReturn = costlyRestMs / 1000 + secondsPerCard;
 /** Of three weeks. */
 export const earlierReviews = 21 * grades;
 
@@ -45,13 +44,7 @@ function reviewFrom(start: number): readonly EveningRequest[] {
     cardId: cards[at]!.id,
     seenVersion,
   });
-  function askStates(at: number): EveningRequest {
-    const next = cards.slice(at, Math.min(grades, at + maxAskedStates));
-    return get(
-      start + (at + 0.8) * secondsPerCard,
-      `/api/card-states?${next.map(({ id }) => `${id}=${seenVersion}`).join('&')}`,
-    );
-  }
+  const next = cards.slice(0, maxAskedStates).map(({ id }) => `${id}=${seenVersion}`);
   let task: string | undefined;
   return [
     get(start, '/review'),
@@ -59,15 +52,16 @@ function reviewFrom(start: number): readonly EveningRequest[] {
       task = steps[0]!.task;
     }),
     ...Array.from({ length: grades }, (_, at) => save(start + (at + 1) * secondsPerCard, gradeOf(at))),
-    ...Array.from({ length: grades }, (_, at) => askStates(at)),
-    save(start + (grades + 1) * secondsPerCard, () => ({
+    get(start + 0.8 * secondsPerCard, `/api/card-states?${next.join('&')}`),
+    get(start + grades * secondsPerCard, '/api/me'),
+    saveWithMarks(start + (grades + 1) * secondsPerCard, () => ({
       kind: 'step',
       input: { date: dateAt(Date.now(), zone), at: 0, task, outcome: 'done' },
     })),
   ];
 }
 
-function lessonFrom(start: number, learner: number): readonly EveningRequest[] {
+function lessonFrom(start: number, learner: number, deck: string): readonly EveningRequest[] {
   const lessons = allLessons().filter(({ quizzes }) => quizzes.some(({ kind }) => kind === 'single'));
   const { slug, quizzes, cards } = lessons[learner % lessons.length]!;
   const quizId = quizzes.find(({ kind }) => kind === 'single')!.id;
@@ -75,29 +69,23 @@ function lessonFrom(start: number, learner: number): readonly EveningRequest[] {
   const work = [...Array.from({ length: quizAnswers }, answer), { kind: 'read', input: { slug } }];
   const marks = `/api/me?lesson=${slug}`;
   const place = placePrefix + slug;
-  const lessonEnd = start + screens * secondsPerScreen;
   const text = 'I would let the database decide, with one conditional update.';
   return [
     get(start, `/lessons/${slug}`),
     get(start, marks),
-    ...[start, start, start + returnSecond].map((second) => getDrafts(second, place)),
-    get(start + returnSecond, marks),
-    getDrafts(start + returnSecond, `first-try.${slug}`),
+    get(start, '/api/tonight'),
+    ...[place, place, `first-try.${slug}`].map((name) => getDrafts(start, name)),
     ...typing(start, start + 30, `first-try.${slug}`, text),
     save(start + 30, { kind: 'first-try', input: { date: dateAt(Date.now(), zone), slug, text } }),
     ...Array.from({ length: screens }, (_, offset) =>
       saveDraft(start + (offset + 0.75) * secondsPerScreen, place, 'reader', { heading: slug, offset }),
     ),
-    ...every(secondsPerScreen, start, lessonEnd).flatMap((second) =>
-      [place, `first-try.${slug}`].map((name) => getDrafts(second, name)),
-    ),
-    ...every(secondsPerReturn, start, lessonEnd).map((second) => get(second, marks)),
     ...cards
       .filter(({ core }) => core)
       .map(({ id }, at) => get(start + (at + 1) * secondsPerScreen, `/api/returns?card=${id}`)),
     ...work.flatMap((operation, at) => {
       const second = start + (at + 1) * secondsPerQuiz;
-      return [save(second, operation), get(second, marks)];
+      return [saveWithMarks(second, operation, slug), get(second + 1, deck)];
     }),
   ];
 }
@@ -116,21 +104,23 @@ function interviewFrom(start: number, learner: number): readonly EveningRequest[
   const repaired = start + 340;
   const gaps = [...points.map((point) => point.id), whyNotGap];
   const secondsPerGap = (chainEnd - answered) / gaps.length;
-  const pauses = every(secondsPerScreen, answered, repaired);
   function move(second: number, kind: 'save' | 'graded', made: InterviewMove): EveningRequest {
     const input = (): object => ({ questionId, attemptId: id, id: randomUUID(), at: Date.now(), move: made });
     return { ...save(second, () => ({ kind: 'move', input: input() }), kind), isNeeded: true };
   }
   return [
     get(start, `/practice/${questionId}`),
-    getDrafts(start, `${questionId}.unused`),
+    get(start, '/api/tonight'),
+    ...['unused', 'spoken'].map((name) => getDrafts(start, `${questionId}.${name}`)),
+    get(start + secondsPerScreen, `/api/attempt?question=${questionId}`),
     ...typing(start, answered, `${questionId}.spoken`, answer.text),
     { second: answered, kind: 'graded', isNeeded: true, send: (client) => client.act('saveAnswer', answer, '"saved"') },
     get(answered, `/practice/${questionId}/${id}`),
-    ...[answered, ...pauses].map((second) => get(second, attempt)),
-    // Two parts of the page watch these drafts.
-    ...[answered, ...pauses].flatMap((second) => [0, 1].map(() => getDrafts(second, `${id}.`))),
-    getDrafts(start + returnSecond, `${id}.${gaps[0]}`),
+    ...['/api/me', '/api/tonight', attempt].map((path) => get(answered, path)),
+    getDrafts(answered, `${id}.`),
+    // In a field, the first key after each pause asks.
+    ...every(secondsPerScreen, start, repaired).map((second) => get(second, '/api/changes')),
+    get(chainEnd, '/api/me'),
     ...gaps.flatMap((to, at) => {
       const asked = answered + at * secondsPerGap;
       const sent = asked + (2 / 3) * secondsPerGap;
@@ -141,7 +131,7 @@ function interviewFrom(start: number, learner: number): readonly EveningRequest[
               ...typing(asked, sent, `${id}.${to}`, point.reply),
               move(sent, 'graded', { kind: 'say', to, text: point.reply }),
             ]
-          : [getDrafts(asked, `${id}.${to}`), move(sent, 'save', { kind: 'next', to })];
+          : [move(sent, 'save', { kind: 'next', to })];
       if (!point) return replying;
       return [...replying, move(asked + secondsPerGap, 'save', { kind: 'choose', point: to, way: point.ways[0]!.id })];
     }),
@@ -152,25 +142,20 @@ function interviewFrom(start: number, learner: number): readonly EveningRequest[
 
 /** In order. The number of the `learner` picks the lesson and the question. `course` is the digest of /api/deck. */
 export function eveningOf(learner: number, course: string): readonly EveningRequest[] {
-  const review = reviewFrom(10);
-  const lesson = lessonFrom(630, learner);
-  const interview = interviewFrom(1140, learner);
-  const home = [get(0, '/'), get(eveningSeconds - 10, '/')];
-  // The browser renews its counts and its offline copy after most saves, but not after a card or a draft.
-  const refreshes = [...home, review.at(-1)!, ...[...lesson, ...interview].filter(({ kind }) => kind === 'save')];
-  const returns = [review, lesson, interview].map(([first]) => first!.second + returnSecond);
   const deck = `/api/deck?course=${course}`;
+  const parts = [reviewFrom(10), lessonFrom(630, learner, deck), interviewFrom(1140, learner)];
+  const requests = [get(0, '/'), get(0, '/api/me'), ...parts.flat(), get(eveningSeconds - 10, '/')];
+  const saves = requests.filter(({ kind }) => kind !== 'page' && kind !== 'data');
+  const isResting = (second: number): boolean =>
+    saves.some((one) => one.second < second && second - one.second < restAfterSaveMs / 1000);
+  // The learner pauses at each card and screen.
+  const touches = every(secondsPerCard, -2, 1140).filter((second) => !isResting(second));
+  const returns = parts.map(([first]) => first!.second + returnSecond);
   return [
-    ...home,
-    ...review,
-    ...lesson,
-    ...interview,
-    ...refreshes.flatMap(({ second }) => [get(second, '/api/me'), get(second, deck)]),
-    ...returns.flatMap((second) => ['/api/me', '/api/tonight', deck].map((path) => get(second, path))),
-    ...every(secondsPerReturn, 0, eveningSeconds - 10).flatMap((second) => [
-      get(second, '/api/me'),
-      get(second, '/api/tonight'),
-    ]),
-    ...[...lesson, ...interview].flatMap(({ kind, second }) => (kind === 'page' ? get(second, '/api/tonight') : [])),
+    ...requests,
+    ...[...touches, ...returns].map((second) => get(second, '/api/changes')),
+    // Each page renews the copy for offline use, and so do an interview's cards.
+    ...requests.flatMap(({ kind, second }) => (kind === 'page' ? get(second + 1, deck) : [])),
+    get(1420, deck),
   ].toSorted((one, other) => one.second - other.second);
 }

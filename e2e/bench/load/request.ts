@@ -42,6 +42,13 @@ export const save = (second: number, operation: Lazy<object>, kind: RequestKind 
   send: (client) => client.save(resolved(operation)),
 });
 
+/** Its reply brings the learner's marks, with those of this lesson. */
+export const saveWithMarks = (second: number, operation: Lazy<object>, lesson = ''): EveningRequest => ({
+  second,
+  kind: 'save',
+  send: (client) => client.save(resolved(operation), undefined, { lesson }),
+});
+
 export const getDrafts = (second: number, prefix: string): EveningRequest => ({
   second,
   kind: 'data',
@@ -54,7 +61,7 @@ export function saveDraft(second: number, name: string, writer: string, value: o
   return save(second, { kind: 'draft', input: { name, rows } }, 'draft');
 }
 
-/** A field opens, saves its growing text at each pause, and deletes it once the text is sent at `end`. */
+/** A field saves its growing text at each pause, and deletes it once the text is sent at `end`. */
 export function typing(start: number, end: number, name: string, text: string): readonly EveningRequest[] {
   const writer = randomUUID();
   const pauses = Math.floor((end - start) / secondsPerDraft);
@@ -65,5 +72,5 @@ export function typing(start: number, end: number, name: string, text: string): 
       seconds,
     });
   });
-  return [getDrafts(start, name), ...drafts, saveDraft(end + shortPauseMs / 1000, name, writer, null)];
+  return [...drafts, saveDraft(end + shortPauseMs / 1000, name, writer, null)];
 }

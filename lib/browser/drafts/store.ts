@@ -14,7 +14,7 @@ import {
 import { visitorId } from '#lib/sync/operation.ts';
 import { dayMs } from '#lib/time.ts';
 import { fetchJson } from '../offline/fetch-json.ts';
-import { onReturn } from '../offline/on-return.ts';
+import { onChange } from '../offline/on-change.ts';
 import { outbox, shortPauseMs } from '../outbox/outbox.ts';
 import { browserUser, userChanged, userKey } from '../storage/browser-user.ts';
 import { newId } from '../storage/id.ts';
@@ -81,15 +81,15 @@ export const nextTime = (name: string): number => Math.max(Math.round(serverTime
 
 export const discardDraft = (row: NamedDraft): void => saveDraftRows(row.name, [{ ...row, value: null }]);
 
-/** Does nothing without a network. */
-export async function fetchDrafts(prefix: string): Promise<void> {
+/** Resolves to false if the server did not answer, or still lacks some. */
+export async function fetchDrafts(prefix: string): Promise<boolean> {
   const owner = browserUser().id;
-  if (owner === visitorId) return;
+  if (owner === visitorId) return true;
   const before = draftRows(prefix);
   const reply = await fetchJson<DraftsReply>(`/api/drafts?from=${encodeURIComponent(prefix)}`, {
     signal: AbortSignal.timeout(timeoutMs),
   });
-  if (reply?.viewerId !== owner || browserUser().id !== owner) return;
+  if (reply?.viewerId !== owner || browserUser().id !== owner) return false;
   mergeLocal(owner, reply.drafts);
   changed.emit();
   const waiting = outbox.waiting().flatMap((one) => (one.kind === 'draft' ? one.input.name : []));
@@ -102,18 +102,34 @@ export async function fetchDrafts(prefix: string): Promise<void> {
       name,
       lacking.filter((row) => row.name === name),
     );
-  if (waiting.length + lacking.length > 0) return;
+  if (waiting.length + lacking.length > 0) return lacking.length === 0;
   const expired = localRows(owner).filter(({ value, at }) => value === null && at < serverTime() - tombstoneMs);
   removeLocal(owner, expired);
+  return true;
 }
+
+/** In the order of their start. */
+const watched = new Set<{ readonly prefix: string }>();
 
 /** Calls the listener whenever drafts may have changed: here, in another tab or on another device. */
 export function watchDrafts(prefix: string, listener: () => void): () => void {
-  const catchUp = (): void => void fetchDrafts(prefix);
+  const own = { prefix };
+  watched.add(own);
+  async function catchUp(): Promise<boolean> {
+    // The parts of a page start together, and one may fetch the drafts of the others too.
+    await null;
+    const covering = [...watched].filter((one) => prefix.startsWith(one.prefix));
+    const [widest] = covering.toSorted((one, two) => one.prefix.length - two.prefix.length);
+    return widest !== own || fetchDrafts(prefix);
+  }
   const onStorage = ({ key }: StorageEvent): unknown => (key === userKey || key?.startsWith(draftsKey)) && listener();
-  const stops = [changed.subscribe(listener), userChanged.subscribe(catchUp), onReturn(catchUp)];
-  catchUp();
-  return stopAll(...stops, listen(window, 'storage', onStorage));
+  return stopAll(
+    changed.subscribe(listener),
+    userChanged.subscribe(catchUp),
+    onChange(catchUp, { topic: 'drafts', isImmediate: true }),
+    listen(window, 'storage', onStorage),
+    () => watched.delete(own),
+  );
 }
 
 /** To call when a visitor or a guest has become another user. */

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { costlyRestMs, minPauseMs, onReturn } from './on-return.ts';
+import { minPauseMs, onReturn } from './on-return.ts';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -7,11 +7,11 @@ afterEach(() => {
 });
 
 /** How often the listener was called after each of these pauses, which end in an event of this type. */
-function countsAfter(pauses: number[], type: string, options = {}): number[] {
+function countsAfter(pauses: number[], type: string): number[] {
   vi.useFakeTimers();
   for (const name of ['window', 'document']) vi.stubGlobal(name, new EventTarget());
   const listener = vi.fn();
-  onReturn(listener, options);
+  onReturn(listener);
   return pauses.map((pauseMs) => {
     vi.advanceTimersByTime(pauseMs);
     window.dispatchEvent(new Event(type));
@@ -22,8 +22,4 @@ function countsAfter(pauses: number[], type: string, options = {}): number[] {
 
 test.each(['pointermove', 'pointerdown', 'wheel', 'keydown'])('only the first %s after a pause is a return', (type) => {
   expect(countsAfter([minPauseMs - 2, minPauseMs - 2, minPauseMs, 100, minPauseMs], type)).toEqual([0, 0, 1, 1, 2]);
-});
-
-test('a costly request follows the first pause and each long one, but not each card', () => {
-  expect(countsAfter([minPauseMs, minPauseMs, costlyRestMs], 'keydown', { isCostly: true })).toEqual([1, 1, 2]);
 });

@@ -15,6 +15,8 @@ export type BrowserUser = {
   readonly proof?: string | undefined;
   /** A declined guest who has the browser back, but not yet their cookie. */
   readonly isReturning?: boolean;
+  /** The server is being asked for a returning guest's cookie. */
+  readonly awaitsCookie?: boolean;
 };
 
 export const userKey = 'fencepost-user';

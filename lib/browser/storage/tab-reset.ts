@@ -1,5 +1,6 @@
 // Starts every tab anew when the browser changes hands, so no page, field or cache of one person meets the next. The
 // browser stores a random mark of the last reset, and a page is outdated once that differs from the mark it came with.
+import { browserUser, userKey } from './browser-user.ts';
 import { resetKey } from './head-scripts.ts';
 import { newId } from './id.ts';
 import { readText, writeText } from './local-store.ts';
@@ -33,9 +34,13 @@ export function reloadIfOutdated(): void {
   reload = setTimeout(hideAndReload);
 }
 
+/** How long a tab waits for the cookie of a guest who gets the browser back. Without it, it would load twice. */
+export const maxReturnMs = 2_000;
+
 function hideAndReload(): void {
   document.body.hidden = true;
-  location.reload();
+  if (browserUser().awaitsCookie) reload = setTimeout(() => location.reload(), maxReturnMs);
+  else location.reload();
 }
 
 /** Loads another page in place of the reload. */
@@ -48,7 +53,7 @@ export function leaveFor(address: string): void {
 /** Follows the resets of other tabs. After Back, the browser may show a page that slept through one. */
 export function watchResets(): () => void {
   const stop = new AbortController();
-  window.addEventListener('storage', ({ key }) => (key === resetKey || key === null) && reloadIfOutdated(), stop);
+  window.addEventListener('storage', ({ key }) => [resetKey, userKey, null].includes(key) && reloadIfOutdated(), stop);
   window.addEventListener('pageshow', ({ persisted }) => persisted && isTabOutdated() && hideAndReload(), stop);
   reloadIfOutdated();
   return () => stop.abort();

@@ -73,7 +73,8 @@ export async function openSite(): Promise<Site> {
     newUser: async () => (await db.user.create({ data: { id: randomUUID() } })).id,
     async everything() {
       const dump: Record<string, readonly unknown[]> = {};
-      for (const name of tables.toSorted()) {
+      // Any transaction leaves a new mark, also one that changes nothing.
+      for (const name of tables.filter((one) => one !== 'LastWrite').toSorted()) {
         dump[name] = await db.$queryRawUnsafe(`SELECT * FROM "${name}" ORDER BY ${isOnPostgres ? '1, 2' : 'rowid'}`);
       }
       return dump;

@@ -2,6 +2,7 @@
 import 'server-only';
 import { perProcess } from '#lib/node/per-process.ts';
 import type { Prisma } from './generated/client.ts';
+import { nextWrite } from './write-mark.ts';
 
 export type SqlValue = string | number | null | readonly string[];
 /** By name for `:userId`, or in order for `?`. */
@@ -89,5 +90,10 @@ export async function transact<Result>(
   work: (tx: Transaction) => Promise<Result>,
   options: TransactOptions = {},
 ): Promise<Result> {
-  return (await database()).transact(userId, (connection) => work({ ...connection, userId }), options);
+  const markWrite = nextWrite();
+  async function marked(connection: Connection): Promise<Result> {
+    await markWrite(connection.query, userId);
+    return work({ ...connection, userId });
+  }
+  return (await database()).transact(userId, marked, options);
 }

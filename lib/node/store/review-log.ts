@@ -128,8 +128,16 @@ const lastTime = (condition: string): string => `coalesce(${inMs(`max(at) FILTER
 const isFailure = `grade = 1 OR ${isMiss}`;
 const maxDayMs = 25 * 3_600_000;
 
+/** A card's last review would have closed an older mistake, unless an import has set its time. */
+const lastReview = `(SELECT ${inMs('lastReview')} FROM CardState
+  WHERE CardState.userId = :userId AND CardState.cardId = ReviewLog.cardId)`;
+const failedLately = (range: string): string => `SELECT cardId FROM ReviewLog ${indexedBy('ReviewLog_notPassed_idx')}
+  WHERE userId = :userId AND ${range} AND coalesce(grade, 1) = 1 AND kind IN ('grade', 'miss', 'bring', 'set')
+  GROUP BY cardId HAVING ${countWhere(`kind = 'set'`)} > 0 OR ${inMs('max(at)')} + ${maxDayMs} > coalesce(${lastReview}, 0)`;
+
 /** Leaves out the mistakes that are closed in every time zone, which in time are nearly all. */
-const missedAmong = (range: string): string => `SELECT cardId FROM ReviewLog WHERE userId = :userId AND ${range}
+const missedAmong = (range: string): string => `SELECT cardId FROM ReviewLog
+  WHERE userId = :userId AND cardId IN (${failedLately(range)})
   GROUP BY cardId HAVING ${countWhere(isFailure)} > 0
     AND (count(undoes) > 0 OR ${lastTime('grade > 1')} < ${lastTime(isFailure)} + ${maxDayMs})`;
 

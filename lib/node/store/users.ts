@@ -83,8 +83,8 @@ export async function lockOtherUser(tx: Transaction, userId: string): Promise<Tr
 }
 
 const none = { none: {} };
-/** Every guest has a device. */
-type WorkRelation = Exclude<keyof Prisma.UserInclude, '_count' | 'devices'>;
+/** Every guest has a device, and any transaction leaves a mark. */
+type WorkRelation = Exclude<keyof Prisma.UserInclude, '_count' | 'devices' | 'lastWrites'>;
 /** The type asks for every table that belongs to a user. */
 const hasNoRows: Required<Pick<Prisma.UserWhereInput, WorkRelation>> = {
   accounts: none,

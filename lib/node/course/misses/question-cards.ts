@@ -80,12 +80,16 @@ export function questionCardsAmong(ids: readonly string[]): readonly QuestionCar
   });
 }
 
-/** Undefined if the miss has no options, or the course has no such question. */
-export function questionCardOf(miss: Miss): QuestionCard | undefined {
+/** Its card's id, without making the card. Undefined if the miss has no options, or the course has no such question. */
+export function questionCardIdOf(miss: Miss): string | undefined {
   const id = questionCardId(miss);
-  if (index().get(id)?.isOther) return undefined;
-  return questionCardsAmong([miss.kind === 'quiz' && hasOtherVerdict(miss.id, miss.seed) ? id + otherVerdict : id])[0];
+  const entry = index().get(id);
+  if (!entry || entry.isOther) return undefined;
+  return miss.kind === 'quiz' && hasOtherVerdict(miss.id, miss.seed) ? id + otherVerdict : id;
 }
+
+export const questionCardOf = (miss: Miss): QuestionCard | undefined =>
+  questionCardsAmong([questionCardIdOf(miss) ?? ''])[0];
 
 /** Any card that a deck can hold, but for the learner's own. */
 export const courseCardById = (id: string): Card | undefined => cardById(id) ?? questionCardsAmong([id])[0];

@@ -1,14 +1,17 @@
 // Mistakes from the stored log to the review, on a real database.
 // @module-tag slow
 import { randomUUID } from 'node:crypto';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { guidOfMiss } from '#lib/cards/miss.ts';
+import { missedAtOf } from '#lib/cards/schedule/mistake.ts';
 import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
 import { dayAt, type LocalDay } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allPointCards } from '#lib/node/course/practice/point-cards.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
+import { findLog, findMistakes } from '#lib/node/store/review-log.ts';
 import { mergeGuest } from '../account/merge-guest.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
@@ -92,6 +95,27 @@ test('“I missed it” opens a mistake, but not on an own card or in another pr
   expect(await open(1)).toEqual([card]);
   await press(3, 1);
   expect(await open(1)).not.toContain(card);
+});
+
+test('the database finds the same mistake as the whole log does, whatever order its events arrive in', async () => {
+  const kinds = [
+    { kind: 'miss' },
+    { kind: 'undo' },
+    { kind: 'bring' },
+    ...[1, 3].map((grade) => ({ kind: 'grade', grade })),
+  ];
+  const events = fc.array(fc.tuple(fc.constantFrom(...kinds), fc.nat(80)), { minLength: 1, maxLength: 6 });
+  await fc.assert(
+    fc.asyncProperty(events, async (given) => {
+      const who = await site.newUser();
+      for (const [kind, hours] of given) {
+        const event = { ...kind, id: randomUUID(), cardId: card, seenVersion: 'any', waited: true };
+        await appendEvent(who, { ...event, at: timeOn(0) + hours * 3_600_000 }, timeOn(4));
+      }
+      expect((await findMistakes(who, dayOf(4))).get(card)).toBe(missedAtOf(card, await findLog(who, card), dayOf(4)));
+    }),
+    { numRuns: 60 },
+  );
 });
 
 test('undoing the grade that closed a mistake opens it again', async () => {

@@ -7,12 +7,15 @@ import { reviewOf } from '#lib/cards/schedule/review.ts';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { transact } from '#lib/node/store/database.ts';
+import { findSettings } from '#lib/node/store/plans.ts';
 import { cardsIn } from '#lib/plan/types.ts';
 import { storeEvents } from '../cards/card-log.ts';
 import { wholeDeck } from '../cards/deck.ts';
 import { importOwnCards } from '../cards/imported.fixture.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { storeLessonRead } from '../lessons/reading.ts';
+import { dayPlan } from './day-plan.ts';
 import { loadDeck, loadToday } from './due-cards.ts';
 import { loadPlan, loadProgress, storeSettings } from './plan.ts';
 import { loadTonight, startTonight } from './tonight.ts';
@@ -135,4 +138,15 @@ test('the promised count is dealt and recalled, although a miss makes a card dur
   expect(await title()).toBe('Went over 3 cards');
   const again = cardsIn((await loadPlan(user, now, today, { isExtra: true })).plan.tonight);
   expect(again.filter((id) => due.includes(id))).toEqual([]);
+});
+
+test('counting the cards plans no evening again, until the learner has done something that the plan reads', async () => {
+  const user = await site.newUser();
+  await storeSettings(user, { interview: '2026-04-04', minutes: 25, level: 'senior', zone: 'UTC', kept: [] }, now);
+  await makeDue(user, [allCards()[0].id]);
+  const planOf = async () => dayPlan(user, today, await findSettings(user));
+  const plan = await planOf();
+  expect(await planOf()).toBe(plan);
+  await storeLessonRead(user, 'seat-14a', now);
+  expect((await planOf()).tonight).not.toEqual(plan.tonight);
 });

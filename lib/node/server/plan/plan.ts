@@ -1,6 +1,8 @@
 // A learner's settings and the plan computed from them and their progress. The plan itself is not stored, so a missed
 // or an extra evening needs no repair.
 import 'server-only';
+import { createHash } from 'node:crypto';
+import { serialize } from 'node:v8';
 import { removedChapters } from '#content/path.ts';
 import { breakPuzzles } from '#content/puzzles/index.ts';
 import { sittingQuiz } from '#content/sitting.ts';
@@ -8,10 +10,12 @@ import { defaultDepth } from '#lib/cards/depth.ts';
 import { isNew } from '#lib/cards/schedule/queue.ts';
 import { isBegunToday } from '#lib/cards/schedule/share.ts';
 import { dateAt, type LocalDay } from '#lib/day.ts';
+import { makeMemo } from '#lib/memo.ts';
 import { slugNow } from '#lib/node/course/moved.ts';
 import { openPath } from '#lib/node/course/open-path.ts';
 import { lessonsOfPath } from '#lib/node/course/path.ts';
 import { openSitting } from '#lib/node/course/sitting/open-sitting.ts';
+import { perProcess } from '#lib/node/per-process.ts';
 import { transact } from '#lib/node/store/database.ts';
 import type { StoredEvening, StoredStep } from '#lib/node/store/evenings.ts';
 import { findPromise, findSettings, type StoredSettings, saveSettings } from '#lib/node/store/plans.ts';
@@ -157,6 +161,7 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
 const noPlan: Plan = { tonight: [], later: [], leftOut: noCuts };
 
 type Options = PlanOptions & {
+  /** The cards as they were before today's grades, for a plan that stays the same all day. */
   readonly deck?: Candidates;
   /** The steps that were put off tonight. */
   readonly moved?: readonly Step[];
@@ -171,6 +176,13 @@ export type LoadedPlan = {
   readonly planWith: (minutes: number) => Plan;
 };
 
+/** Tonight's cards get the minutes that the whole plan leaves them. So a count of them finds its plan here. */
+const recentPlans = perProcess('plans', () => makeMemo<Plan>(200));
+
+/** The key is all that the planner reads, so a plan can never be stale. */
+const planOnce = (...input: Parameters<typeof planFor>): Plan =>
+  recentPlans(createHash('sha256').update(serialize(input)).digest('base64'), () => planFor(...input));
+
 /** The current plan; without settings, one without a date. */
 export async function loadPlan(
   userId: string,
@@ -182,6 +194,6 @@ export async function loadPlan(
   if (settings?.isStopped) return { settings, plan: noPlan, planWith: () => noPlan };
   const progress = afterSteps(withoutSteps(await loadProgress(userId, now, today, deck), moved), open);
   const wanted = settings ?? { interview: null, minutes: defaultMinutes, level: defaultDepth };
-  const planWith = (minutes: number): Plan => planFor(progress, { ...wanted, minutes }, tonight);
+  const planWith = (minutes: number): Plan => (deck ? planOnce : planFor)(progress, { ...wanted, minutes }, tonight);
   return { settings, plan: planWith(wanted.minutes), planWith };
 }

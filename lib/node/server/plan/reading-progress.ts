@@ -2,14 +2,14 @@
 import 'server-only';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { screensOf } from '#lib/node/course/mdx/screens.ts';
-import { listDrafts } from '#lib/node/store/drafts.ts';
 import type { StepNow } from '#lib/plan/evening-now.ts';
 import { furthestScreen, shareAt } from '#lib/plan/reading-place.ts';
 import { placePrefix } from '#lib/sync/draft.ts';
 import { placesIn } from '#lib/sync/places.ts';
+import { readDrafts } from '../request/reads.ts';
 
 export async function withReadingProgress(userId: string, steps: readonly StepNow[]): Promise<readonly StepNow[]> {
-  const drafts = await listDrafts(userId, placePrefix);
+  const drafts = await readDrafts(userId, placePrefix);
   return steps.map((now) => {
     const { step, state } = now;
     if (step.kind !== 'lesson' || state !== 'open') return now;

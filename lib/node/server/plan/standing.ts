@@ -23,6 +23,8 @@ export type QuestionStanding = {
   readonly isRepeated: boolean;
   /** Such an answer and an earlier one were enough, and none has fallen short since. A template changes nothing. */
   readonly isReady: boolean;
+  /** The attempt of `last`, if it had to be read. */
+  readonly lastAttempt?: Attempt | undefined;
 };
 
 type AnswerHistory = Omit<QuestionStanding, 'last' | 'isReady'> & { readonly spoken: readonly ListedScore[] };
@@ -134,7 +136,8 @@ async function loadStandings(userId: string, level: Depth, zone: string): Promis
     return (latest.has(id) ? latest : await findAttempts(userId, [id])).get(id);
   }
 
-  return Promise.all(histories.map((history) => loadStanding(history, unseen, { level, zone }, load)));
+  const standings = await Promise.all(histories.map((history) => loadStanding(history, unseen, { level, zone }, load)));
+  return standings.map((standing) => ({ ...standing, lastAttempt: latest.get(standing.last?.id ?? '') }));
 }
 
 export const readStandings = sharedRead(loadStandings);

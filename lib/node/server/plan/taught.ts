@@ -18,6 +18,7 @@ import { closingQuiz, intro, passageKey } from '#lib/plan/types.ts';
 import type { Point } from '#lib/practice/rubric.ts';
 import { mayBeFromPlacement, showsKnowledge } from '#lib/quiz/placement.ts';
 import { readEvenings, readLessons } from '../request/reads.ts';
+import { sharedRead } from '../request/shared-read.ts';
 
 /** The anchors of the passages that are open for a reader of this level. */
 const openPassages = (lesson: Lesson | undefined, level: Depth): readonly string[] =>
@@ -69,7 +70,7 @@ export async function passagesRead(
 type Placement = Readonly<Record<'passed' | 'known', ReadonlySet<string>>>;
 
 /** Null for a learner who has not answered any question of the placement test. */
-async function loadPlacement(owner: Owner): Promise<Placement | null> {
+async function findPlacement(owner: Owner): Promise<Placement | null> {
   const answers = await listQuizAnswers(
     owner,
     placement.map(({ quiz }) => quiz),
@@ -91,6 +92,8 @@ async function loadPlacement(owner: Owner): Promise<Placement | null> {
   const ideasOf = (tests: typeof passed): ReadonlySet<string> => new Set(tests.flatMap(({ ideas }) => ideas));
   return answers.some(mayBeFromPlacement) ? { passed: ideasOf(passed), known: ideasOf(known) } : null;
 }
+
+const loadPlacement = sharedRead(findPlacement);
 
 export const knownIdeas = async (owner: Owner): Promise<ReadonlySet<string> | null> =>
   (await loadPlacement(owner))?.known ?? null;

@@ -5,7 +5,6 @@ import { defaultDepth } from '#lib/cards/depth.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { type Lesson, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
-import { listDrafts } from '#lib/node/store/drafts.ts';
 import type { ReadingPlace } from '#lib/plan/reading-place.ts';
 import { passageKey } from '#lib/plan/types.ts';
 import type { CourseMarks } from '#lib/progress/marks.ts';
@@ -15,7 +14,7 @@ import { placePrefix } from '#lib/sync/draft.ts';
 import { placesIn } from '#lib/sync/places.ts';
 import { changedLessons } from '../lessons/reading.ts';
 import { loadDeck } from '../plan/due-cards.ts';
-import { readSettings } from '../request/reads.ts';
+import { readDrafts, readSettings } from '../request/reads.ts';
 import { type ChapterWork, markedChapterOf } from './marked-chapter.ts';
 import type { Overview } from './overview.ts';
 import { chaptersOf } from './readiness.ts';
@@ -37,7 +36,7 @@ async function loadWork(userId: string, overview: Overview, day: LocalDay, level
   const [deck, changed, drafts] = await Promise.all([
     loadDeck(userId, day),
     changedLessons(userId),
-    listDrafts(userId, placePrefix),
+    readDrafts(userId, placePrefix),
   ]);
   return rows.map((row) => {
     const chapter = lessonBySlug(row.id)!;

@@ -42,8 +42,8 @@ async function loadEvidence(
   const isMissedSince = ({ question, last }: Answer): boolean =>
     mistakes.some(({ id, practice }) => practice === question.id && missedAt.get(id)! > last!.at);
   // So does an open mistake in the section of a known card.
-  const isInDoubt = (id: string): boolean =>
-    mistakes.some(({ lesson, heading }) => lesson === cardById(id)!.lesson && heading === cardById(id)!.heading);
+  const isInDoubt = (card: Card): boolean =>
+    mistakes.some(({ lesson, heading }) => lesson === card.lesson && heading === card.heading);
   const tasksWith = (shows: 'words' | 'choices'): readonly string[] =>
     answers.filter((answer) => answer.last?.shows === shows && !isMissedSince(answer)).map(taskOf);
   const outsideMocks = new Set(
@@ -53,7 +53,7 @@ async function loadEvidence(
     said: tasksWith('words'),
     picked: tasksWith('choices'),
     recalled: Object.entries(recalledByCard).flatMap(([id, phrase]) =>
-      recalled.has(id) && !isInDoubt(id) ? phrase : [],
+      recalled.has(id) && !isInDoubt(cardById(id)!) ? phrase : [],
     ),
     cardsRecalled: recalled.size,
     read: Object.entries(readInCore).flatMap(([slug, phrase]) =>

@@ -7,7 +7,6 @@ import type { LocalDay } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
-import { listDrafts } from '#lib/node/store/drafts.ts';
 import { findLastGrade } from '#lib/node/store/review-log.ts';
 import type { OpenReading, OpenWork } from '#lib/progress/continuations.ts';
 import { nextChapterOf } from '#lib/progress/next-steps.ts';
@@ -15,7 +14,7 @@ import { placePrefix } from '#lib/sync/draft.ts';
 import { placesIn } from '#lib/sync/places.ts';
 import { loadNextCards } from '../plan/due-cards.ts';
 import { unfinishedQuiz } from '../quiz/begun-round.ts';
-import { readSettings } from '../request/reads.ts';
+import { readDrafts, readSettings } from '../request/reads.ts';
 import { minutesLeftOf } from './chapters.ts';
 import type { Overview } from './overview.ts';
 
@@ -31,7 +30,7 @@ async function loadReading(userId: string, overview: Overview): Promise<OpenRead
   const lesson = (isReference && lessonBySlug(latest)) || lessonBySlug(chapter?.id ?? '');
   if (!lesson) return null;
   const { slug, title, question, headings } = lesson;
-  const own = placesIn(await listDrafts(userId, placePrefix + slug), slug);
+  const own = placesIn(await readDrafts(userId, placePrefix), slug);
   const reached = headings.findLastIndex(({ anchor }) => own.some(({ heading }) => heading === anchor));
   return {
     slug,

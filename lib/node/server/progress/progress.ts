@@ -14,9 +14,9 @@ export const readSlugs = async (userId: string): Promise<readonly string[]> => [
  * Ids of the course's cards that this learner has kept and not set aside. For the named lessons that they have read,
  * that includes the cards that come with reading, as the lesson page shows.
  */
-export async function keptCards(userId: string, slug?: string): Promise<readonly string[]> {
+export async function keptCards(userId: string, ...slugs: readonly string[]): Promise<readonly string[]> {
   const [states, read] = await Promise.all([readCourseStates(userId), readLessons(userId)]);
-  const ofRead = slug !== undefined && read.has(slug) ? (lessonBySlug(slug)?.cards ?? []) : [];
+  const ofRead = slugs.flatMap((slug) => (read.has(slug) ? (lessonBySlug(slug)?.cards ?? []) : []));
   const kept = new Set([
     ...states.keys(),
     ...ofRead.flatMap((card) => (comesWithReading(card, mainLessons) ? card.id : [])),

@@ -192,7 +192,7 @@ describe('loadReadiness', () => {
     const later = await at(user);
     expect(later.interview).toBe('2027-01-08');
     expect(later.expected).toBeLessThan(today.expected);
-    expect(later.recall).toEqual({ today: cards.length, later: Math.round(later.expected * later.cards) });
+    expect(later.forecastRecall()).toEqual({ today: cards.length, later: Math.round(later.expected * later.cards) });
     await plan('2026-12-17');
     expect(await at(user)).toMatchObject({ interview: null, expected: today.expected });
   });

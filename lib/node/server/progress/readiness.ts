@@ -13,7 +13,6 @@ import { questionById } from '#lib/node/course/practice/questions.ts';
 import { questionById as quizById } from '#lib/node/course/quiz/bank.ts';
 import { findDraftTimes } from '#lib/node/store/drafts.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
-import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
 import { interviewMorning, isImminent } from '#lib/plan/dates.ts';
 import { type Evening, keysReadIn, passageKey, summary } from '#lib/plan/types.ts';
@@ -30,7 +29,14 @@ import {
 import { type RecallForecast, recallOf } from '#lib/progress/recall.ts';
 import { placePrefix } from '#lib/sync/draft.ts';
 import { knownIdeas, passagesKnown, passagesRead } from '../plan/taught.ts';
-import { readCourseStates, readEvenings, readLessons, readMistakes, readSettings } from '../request/reads.ts';
+import {
+  readCourseStates,
+  readEvenings,
+  readLessons,
+  readMistakes,
+  readQuizAnswers,
+  readSettings,
+} from '../request/reads.ts';
 import { loadAnswers, withDrafts } from './spoken.ts';
 
 export type ReadinessNow = Readiness & {
@@ -45,7 +51,8 @@ export type ReadinessNow = Readiness & {
   readonly passagesRead: ReadonlySet<string>;
   /** The ids of the cards that were known at their last review, without open mistakes. */
   readonly knownCards: ReadonlySet<string>;
-  readonly recall: RecallForecast;
+  /** Computed when it is called, since only Progress shows it. */
+  readonly forecastRecall: () => RecallForecast;
   readonly deadline: PlanDeadline;
   /** Whether every chapter can be whole in time. Only then are all chapters, and all their cards, a fair goal. */
   readonly readsAll: boolean;
@@ -111,7 +118,7 @@ export async function loadReadiness(
     taught,
     passagesRead: read,
     knownCards: new Set([...cards].flatMap(([id, { knew }]) => (knew ? id : []))),
-    recall: recallOf(readinessAt, now, morning),
+    forecastRecall: () => recallOf(readinessAt, now, morning),
     deadline,
     readsAll: deadline === 'none' || mainLessons.flatMap(dealtOf).every((key) => planned.has(key)),
   };
@@ -119,7 +126,7 @@ export async function loadReadiness(
 
 /** Not `newestAnswers`, which leaves out some wrong answers so that a lesson asks them again. */
 async function loadQuizzed(userId: string): Promise<readonly Quizzed[]> {
-  const newest = new Map((await listQuizAnswers(userId)).map(({ quizId, correct }) => [quizId, correct]));
+  const newest = new Map((await readQuizAnswers(userId)).map(({ quizId, correct }) => [quizId, correct]));
   return [...newest].flatMap(([id, isRight]) => {
     const lesson = quizById(id)?.lesson;
     return lesson ? { id, lesson, isRight } : [];

@@ -101,8 +101,9 @@ export function withDrafts(answers: readonly Answer[], drafts: ReadonlyMap<strin
 export async function loadAnswers(userId: string, level: Depth, day: LocalDay): Promise<readonly Answer[]> {
   const { date, zone } = day;
   const standings = await readStandings(userId, level, zone);
-  const lastIds = standings.flatMap(({ last }) => last?.id ?? []);
-  const attempts = await findAttempts(userId, lastIds);
+  const unread = standings.flatMap(({ last, lastAttempt }) => (last && !lastAttempt ? last.id : []));
+  const attempts = new Map(await findAttempts(userId, unread));
+  for (const { lastAttempt } of standings) if (lastAttempt) attempts.set(lastAttempt.id, lastAttempt);
   const putRight = await loadPointsPutRight(userId, [...attempts.values()], day);
   return standings.map((standing) => {
     const { question, scores, last } = standing;

@@ -2,10 +2,10 @@
 import 'server-only';
 import { placement } from '#content/path.ts';
 import { uniqueBy } from '#lib/lists.ts';
-import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import type { Predicted } from '#lib/quiz/calibration.ts';
 import { isPlacementPass, mayBeFromPlacement, showsKnowledge } from '#lib/quiz/placement.ts';
 import type { QuizResponse } from '#lib/quiz/quiz.ts';
+import { readQuizAnswers } from '../request/reads.ts';
 
 type KeptAnswer = { readonly quizId: string; readonly given: QuizResponse; readonly correct: boolean };
 
@@ -14,7 +14,7 @@ type KeptAnswer = { readonly quizId: string; readonly given: QuizResponse; reado
  * test is left out, so that its lesson asks it again.
  */
 export async function newestAnswers(userId: string, quizIds?: readonly string[]): Promise<readonly KeptAnswer[]> {
-  const all = await listQuizAnswers(userId, quizIds);
+  const all = await readQuizAnswers(userId, quizIds);
   const first = placement.flatMap(({ quiz }) => all.find(({ quizId }) => quizId === quiz) ?? []);
   const untaught = first.filter((one) => mayBeFromPlacement(one) && !showsKnowledge(one));
   const answers = all.filter((one) => !isPlacementPass(one) && !untaught.includes(one)).toReversed();
@@ -23,7 +23,7 @@ export async function newestAnswers(userId: string, quizIds?: readonly string[])
 
 /** Answers that were asked for their certainty, oldest first. */
 export async function answersWithSureness(userId: string): Promise<readonly Predicted[]> {
-  return (await listQuizAnswers(userId)).flatMap(({ quizId: key, sureness, correct, at }) =>
+  return (await readQuizAnswers(userId)).flatMap(({ quizId: key, sureness, correct, at }) =>
     sureness === null ? [] : { key, sureness, correct, at },
   );
 }

@@ -9,8 +9,8 @@ export type ThisRequest = {
   readonly address: string;
   /** Where a link to this site leads the visitor. */
   readonly origin?: string;
-  /** A GET or HEAD. */
-  readonly isReadOnly?: boolean;
+  /** A GET or HEAD, or a save that has done its writing. */
+  isReadOnly?: boolean;
   /** A POST to a page. */
   isAction?: boolean;
   /** From a visitor's browser. All requests with the same key make the same guest. */

@@ -1,6 +1,6 @@
 // Makes random histories of three devices, and plays one.
 import * as fc from 'fast-check';
-import { costlyRestMs } from '#lib/browser/offline/on-return.ts';
+import { restAfterSaveMs } from '#lib/browser/offline/on-change.ts';
 import { actions } from './actions.fixture.ts';
 import { Device } from './device.fixture.ts';
 import { Learner } from './learner.fixture.ts';
@@ -74,7 +74,7 @@ export async function play(history: readonly Turn[]) {
   for (const at of devices.keys()) await take([at, 'goOnline']);
   await take([0, 'deliverDelayed', 0, 20_000]);
   for (const at of [1, 2]) if (!learner.groupOf(devices[0]).includes(devices[at])) await take([at, 'scanCode']);
-  await network.run(costlyRestMs);
+  await network.run(restAfterSaveMs);
   for (const at of devices.keys()) await take([at, 'touch']);
 
   for (const mishap of network.happened) learner.situations.add(mishap);

@@ -1,0 +1,94 @@
+// Whether another tab or device has changed the learner's data. The replies to saves and to /api/me tell, and else a
+// tab asks one cheap question when the learner returns to it. Only then do its parts fetch what they show.
+import { type ChangeMarks, type ChangesReply, type ChangeTopic, tabHeader } from '#lib/sync/change-marks.ts';
+import { newId } from '../storage/id.ts';
+import { noteServerTime } from '../storage/server-time.ts';
+import { fetchJson } from './fetch-json.ts';
+import { msSince, onReturn } from './on-return.ts';
+
+/** Thinking about a card is a pause too. So a touch this soon after a save asks nothing: the next reply will tell. */
+export const restAfterSaveMs = 30_000;
+
+const timeoutMs = 10_000;
+
+export const tabHeaders: Readonly<Record<string, string>> = { [tabHeader]: newId() };
+
+/** Null if the server has not told them when it was last asked. */
+let known: ChangeMarks | null | undefined;
+let savedAt = -Infinity;
+const counts = { work: 0, drafts: 0 };
+
+/** Grows whenever the topic may have changed. */
+export const changeCount = (topic: ChangeTopic): number => counts.work + (topic === 'drafts' ? counts.drafts : 0);
+
+/** Without marks, anything may have changed. The first ones arrive with the page, and stand for what it shows. */
+export function noteChanges(marks: ChangeMarks | undefined): void {
+  if (!marks || known === null) counts.work += 1;
+  else if (known)
+    for (const topic of ['work', 'drafts'] as const) if (marks[topic] !== known[topic]) counts[topic] += 1;
+  known = marks ?? null;
+}
+
+/** For the reply to a save. */
+export function noteSaved(marks: ChangeMarks | undefined): void {
+  savedAt = marks ? Date.now() : -Infinity;
+  noteChanges(marks);
+}
+
+async function askForChanges(): Promise<void> {
+  const sentAt = Date.now();
+  const signal = AbortSignal.timeout(timeoutMs);
+  const reply = await fetchJson<ChangesReply>('/api/changes', { headers: tabHeaders, signal });
+  if (reply) noteServerTime(reply.now, sentAt, Date.now());
+  // The page may be much older than this answer.
+  known ??= null;
+  noteChanges(reply?.changes);
+}
+
+type WatchOptions = {
+  readonly topic?: ChangeTopic;
+  /** What it shows was fetched or rendered just now. Otherwise it catches up at the first return in any case. */
+  readonly isCurrent?: boolean;
+  /** It also catches up at once. */
+  readonly isImmediate?: boolean;
+};
+
+const watchers = new Set<() => Promise<void>>();
+let stopReturns: (() => void) | undefined;
+
+function isInField(): boolean {
+  const focused = document.activeElement as HTMLElement | null;
+  return Boolean(focused?.isContentEditable || focused?.nodeName === 'TEXTAREA');
+}
+
+async function catchUpAll(isTouch: boolean): Promise<void> {
+  // Words should not be typed into a stale text.
+  const rests = isTouch && msSince(savedAt) < restAfterSaveMs && !isInField();
+  if (!rests) await askForChanges();
+  for (const catchUp of watchers) void catchUp();
+}
+
+/**
+ * Calls `fetchAgain` at a return to the tab, if the topic has changed. It resolves to false if the server did not
+ * answer, and is then called at the next return too. Returns the function that stops it.
+ */
+export function onChange(
+  fetchAgain: () => Promise<boolean>,
+  { topic = 'work', isCurrent = false, isImmediate = false }: WatchOptions = {},
+): () => void {
+  let seen = isCurrent ? changeCount(topic) : -1;
+  async function catchUp(): Promise<void> {
+    if (seen === changeCount(topic)) return;
+    seen = changeCount(topic);
+    if (!(await fetchAgain())) seen = -1;
+  }
+  watchers.add(catchUp);
+  stopReturns ??= onReturn(catchUpAll);
+  if (isImmediate) void catchUp();
+  return () => {
+    watchers.delete(catchUp);
+    if (watchers.size > 0) return;
+    stopReturns?.();
+    stopReturns = undefined;
+  };
+}
