@@ -14,6 +14,7 @@ import { perObject } from '#lib/memo.ts';
 import { perProcess } from '#lib/node/per-process.ts';
 import { intro } from '#lib/plan/types.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
+import { builtValue } from './built.ts';
 import {
   attributes,
   elements,
@@ -251,9 +252,8 @@ function readFolders(): readonly Lesson[] {
 
 type Kept = { lessons?: { readonly stamp: string; readonly all: readonly Lesson[] } };
 
-// A built site loads this module several times: for its pages, its actions and each route under /api. Reading takes a
-// second, so they share the result. In development each reads the files itself, so that changes to this code take
-// effect at once.
+// The build loads this module several times: for its pages and for its routes. Reading takes a second, so they share
+// the result. In development each reads the files itself, so that changes to this code take effect at once.
 const kept: Kept = process.env.NODE_ENV === 'production' ? perProcess<Kept>('course', () => ({})) : {};
 
 /**
@@ -261,6 +261,8 @@ const kept: Kept = process.env.NODE_ENV === 'production' ? perProcess<Kept>('cou
  */
 export function allLessons(): readonly Lesson[] {
   if (kept.lessons && process.env.NODE_ENV !== 'development') return kept.lessons.all;
+  const built = builtValue<readonly Lesson[]>('lessons', 'lessons');
+  if (built) return built;
   const stamp = [folder, quizFolder]
     .flatMap(filesIn)
     .map((file) => `${file} ${statSync(file).mtimeMs}`)

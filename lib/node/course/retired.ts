@@ -4,8 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { sourceByKey } from '#content/sources.ts';
 import type { Card } from '#lib/cards/card.ts';
-import { perProcess } from '#lib/node/per-process.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
+import { builtValue } from './built.ts';
 import { namingFile, parseOrThrow, perCourse, readQuiz } from './lessons.ts';
 import { attributes, elements, headingsOf, lineOf, type MdxNode, parse, splitFrontMatter } from './mdx/mdx.ts';
 import { cardSchema, retiredFrontMatterSchema } from './schema.ts';
@@ -51,7 +51,4 @@ function readFolder(): readonly Retired[] {
     .flatMap((name) => readRetired(path.basename(name, '.mdx'), readFileSync(path.join(folder, name), 'utf8')));
 }
 
-/** A built site loads this module several times, and its copies share one reading. */
-export const allRetired = perCourse((): readonly Retired[] =>
-  process.env.NODE_ENV === 'production' ? perProcess('retired', readFolder) : readFolder(),
-);
+export const allRetired = perCourse((): readonly Retired[] => builtValue('lessons', 'retired') ?? readFolder());

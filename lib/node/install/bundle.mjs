@@ -11,7 +11,7 @@ const programs = {
   check: 'lib/node/cli/fencepost/check.ts',
   grade: 'lib/node/cli/grade/main.ts',
   'import-reader': 'lib/node/import-reader/main.ts',
-  topics: 'lib/node/cli/train/topics.ts',
+  'built-course': 'lib/node/cli/train/built-course.ts',
   trainer: 'lib/node/server/cards/stats/trainer.ts',
 };
 

@@ -45,8 +45,6 @@ const command = `import('../lib/node/install/prepare.mjs').then(async ({ buildDr
   if (PORT) console.log(process.argv.slice(2) + ' at ' + LISTEN_ADDRESS + ':' + PORT);
 })`;
 
-const topics = `require('node:fs').cpSync('stubs.js', 'dist/trees/topics.bin')`;
-
 const driver = `module.exports = class {
   constructor() {
     const binary = require('node:fs').readFileSync('node_modules/better-sqlite3/build/driver.node', 'utf8');
@@ -63,7 +61,7 @@ const packages: Record<string, Record<string, string>> = {
   },
   next: { 'dist/bin/next': `${make}('build', { '.next/server/page.js': 'whole' })` },
   esbuild: {
-    'index.js': `const outputs = ${JSON.stringify({ 'dist/fencepost.js': command, 'dist/topics.js': topics })};
+    'index.js': `const outputs = ${JSON.stringify({ 'dist/fencepost.js': command, 'dist/built-course.js': '' })};
       exports.build = async ({ stdin }) =>
         stdin ? { outputFiles: [] } : ${make}('bundle', outputs).then(() => ({ metafile: { outputs } }));`,
   },

@@ -85,9 +85,9 @@ export function buildSite() {
     // It has the code of the last build.
     fs.rmSync(compiledFolder, { recursive: true, force: true });
     const env = { NODE_ENV: 'production', NEXT_TELEMETRY_DISABLED: '1' };
-    const programs = [node('node_modules/next/dist/bin/next', 'build'), node('dist/topics.js')];
+    const programs = [node('node_modules/next/dist/bin/next', 'build'), node('dist/built-course.js')];
     await Promise.all(programs.map((program) => runOrStop(program, 'The build failed; see above.', env)));
-    return [...builtFiles(), 'dist/trees/topics.bin'];
+    return [...builtFiles(), ...filesIn('dist/trees', /\.json\b/)];
   });
 }
 

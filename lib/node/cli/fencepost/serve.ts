@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import http from 'node:http';
 import { createRequire } from 'node:module';
 import path from 'node:path';
+import { serveBuiltCourse } from '#lib/node/course/built.ts';
 import { siteFolder } from '#lib/node/install/installation.mjs';
 import { shareLargeLibraries } from '#lib/node/large-libraries.ts';
 import { front } from '#lib/node/server/http/front.ts';
@@ -48,6 +49,7 @@ export async function serve(settings: SiteSettings, dev: boolean): Promise<void>
   setDatabase(storageOf(settings).open);
   setModelSources(settings.readFrom);
   shareLargeLibraries();
+  if (!dev) serveBuiltCourse();
   const server = http.createServer({ keepAliveTimeout });
   closeOnSignal(server);
   // Now, so that no request waits for it. If it fails, the next request tries again and reports why.
@@ -55,6 +57,5 @@ export async function serve(settings: SiteSettings, dev: boolean): Promise<void>
   const site = front(await startNext(settings, dev), dev);
   server.on('request', site);
   await once(server.listen(settings.PORT, settings.LISTEN_ADDRESS), 'listening');
-  if (!dev) void warmUp(server, site);
-  startMaintenance();
+  void Promise.resolve(dev || warmUp(server, site)).then(startMaintenance);
 }

@@ -1,13 +1,13 @@
 // Reads content/clarifying, the labelled questions that the mock's interviewer learns from: a file for each label, and
 // a question on each line.
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { deserialize, serialize } from 'node:v8';
 import { perProcess } from '#lib/node/per-process.ts';
 import type { MockTopic } from '#lib/practice/interview/mock.ts';
 import type { HeardQuestion, Inquiry } from '#lib/practice/mock/asking.ts';
 import { hearQuestion } from '#lib/practice/mock/hear-question.ts';
 import { type LabelledQuestion, learnTopics, questionLabels, type TopicModel } from '#lib/practice/mock/topic-model.ts';
+import { builtValue } from '../built.ts';
 
 export const linesOf = (name: string): readonly string[] =>
   readFileSync(path.join(process.cwd(), 'content', 'clarifying', `${name}.txt`), 'utf8')
@@ -17,20 +17,9 @@ export const linesOf = (name: string): readonly string[] =>
 export const labelledQuestions = (): readonly LabelledQuestion[] =>
   questionLabels.flatMap((label) => linesOf(label).map((text) => ({ text, label })));
 
-const learn = (): TopicModel => learnTopics(labelledQuestions(), linesOf('related-words'));
-
-const modelFile = (): string => path.join(/* turbopackIgnore: true */ process.cwd(), 'dist', 'trees', 'topics.bin');
-
-/** Learning takes a second, so the build does it. */
-export function writeTopicModel(): void {
-  mkdirSync(path.dirname(modelFile()), { recursive: true });
-  writeFileSync(modelFile(), serialize(learn()));
-}
-
 export const topicModel = (): TopicModel =>
-  perProcess('topic-model', () =>
-    process.env.NODE_ENV === 'production' ? deserialize(readFileSync(modelFile())) : learn(),
-  );
+  builtValue('topics', 'model') ??
+  perProcess('topic-model', () => learnTopics(labelledQuestions(), linesOf('related-words')));
 
 export const hearInquiry = (inquiry: Inquiry, effectIn?: MockTopic): HeardQuestion =>
   'hint' in inquiry

@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { perProcess } from '#lib/node/per-process.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
 import type { WholeAnswer } from '#lib/practice/template/whole-answer.ts';
+import { builtValue } from '../built.ts';
 import { splitFrontMatter } from '../mdx/mdx.ts';
 import { slug } from '../mdx/slug.ts';
 import { rubricOf } from './rubrics.ts';
@@ -62,17 +62,18 @@ export function readQuestion(name: string, text: string): CourseQuestion {
   return { id, ...facts, ...rubric, answers: readWholeAnswers(name, rubric, { answers, cues, why, wrong }), body };
 }
 
-const kept = perProcess<{ questions?: readonly CourseQuestion[] }>('questions', () => ({}));
+let kept: readonly CourseQuestion[] | undefined;
 
 /** All questions, by rank. Read once, but in development each time. */
 export function allQuestions(): readonly CourseQuestion[] {
-  if (kept.questions && process.env.NODE_ENV !== 'development') return kept.questions;
-  kept.questions = readdirSync(folder)
+  kept ??= builtValue('practice', 'questions');
+  if (kept && process.env.NODE_ENV !== 'development') return kept;
+  kept = readdirSync(folder)
     .filter((name) => name.endsWith('.mdx'))
     .sort()
     .map((name) => readQuestion(name, readFileSync(path.join(folder, name), 'utf8')))
     .sort((a, b) => a.rank - b.rank);
-  return kept.questions;
+  return kept;
 }
 
 export function questionById(id: string): CourseQuestion | undefined {

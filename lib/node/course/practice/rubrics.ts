@@ -7,6 +7,7 @@ import { checks, locks } from '#lib/practice/attack/design.ts';
 import type { Idea } from '#lib/practice/claim.ts';
 import { levels, type Rubric } from '#lib/practice/rubric.ts';
 import { offeredWays } from '#lib/practice/template/options.ts';
+import { builtValue } from '../built.ts';
 import { parseYamlOnce } from '../mdx/parse-once.ts';
 import { slug } from '../mdx/slug.ts';
 import { allIdeas, sectionAddress } from './ideas.ts';
@@ -150,6 +151,8 @@ const kept = perProcess('rubrics', () => new Map<string, { readonly file: string
 
 /** Read once; in development, parsed again when the file changes. */
 export function rubricOf(questionId: string): Rubric {
+  const built = builtValue<ReadonlyMap<string, Rubric>>('practice', 'rubrics')?.get(questionId);
+  if (built) return built;
   const name = `${questionId}.yaml`;
   const before = kept.get(name);
   if (before && process.env.NODE_ENV !== 'development') return before.rubric;

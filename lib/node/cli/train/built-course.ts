@@ -1,0 +1,13 @@
+// The build runs this beside Next's.
+import { writeBuilt } from '#lib/node/course/built.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
+import { topicModel } from '#lib/node/course/practice/clarifying.ts';
+import { allQuestions } from '#lib/node/course/practice/questions.ts';
+import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { allRetired } from '#lib/node/course/retired.ts';
+
+const questions = allQuestions();
+const rubrics = new Map(questions.map(({ id }) => [id, rubricOf(id)]));
+writeBuilt('lessons', { lessons: allLessons(), retired: allRetired() });
+writeBuilt('practice', { questions, rubrics });
+writeBuilt('topics', { model: topicModel() });

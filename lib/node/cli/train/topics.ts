@@ -1,4 +1,0 @@
-// The build runs this beside Next's.
-import { writeTopicModel } from '#lib/node/course/practice/clarifying.ts';
-
-writeTopicModel();
