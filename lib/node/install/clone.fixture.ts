@@ -76,10 +76,15 @@ const installedFiles = Object.entries(packages).flatMap(([name, files]) =>
 );
 
 const npm = `const fs = require('node:fs');
-  if (process.argv[2] === 'ci') {
-    fs.rmSync('node_modules', { recursive: true, force: true });
+  if (process.argv[2] === 'config') console.log('http://registry.test/npm/');
+  else if (process.argv[2] === 'ci') {
+    const prefix = process.argv.find((word) => word.startsWith('--prefix='))?.slice('--prefix='.length) ?? '.';
+    const { resolved } = JSON.parse(fs.readFileSync(prefix + '/package-lock.json')).packages['node_modules/next'];
+    fs.appendFileSync('fetched', (resolved ?? 'by name') + '\\n');
+    if (resolved && process.env.HAS_OTHER_ADDRESSES) process.exit(1);
+    fs.rmSync(prefix + '/node_modules', { recursive: true, force: true });
     const files = ${JSON.stringify(installedFiles)}.filter(([file]) => file.split('/')[1] !== process.env.DROP);
-    ${make}('install', Object.fromEntries(files));
+    ${make}('install', Object.fromEntries(files.map(([file, text]) => [prefix + '/' + file, text])));
   } else {
     const wait = setInterval(() => {
       if (process.env.AWAIT_BUILD && !/build/.test(fs.readFileSync('steps'))) return;
@@ -90,7 +95,9 @@ const npm = `const fs = require('node:fs');
 
 const locked = {
   '': {},
-  ...Object.fromEntries(Object.keys(packages).map((name) => [`node_modules/${name}`, {}])),
+  ...Object.fromEntries(
+    Object.keys(packages).map((name) => [`node_modules/${name}`, { version: '1.0.0', integrity: 'hash' }]),
+  ),
   'node_modules/binary': { optional: true, os: [process.platform], cpu: [process.arch] },
   'node_modules/foreign-binary': { optional: true, os: ['aix'] },
 };

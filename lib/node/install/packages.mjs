@@ -3,8 +3,8 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { filesIn, root } from './installation.mjs';
+import { npmInstall } from './npm-install.mjs';
 import { warn } from './report.mjs';
-import { npm, runOrStop } from './run.mjs';
 import { openStamp } from './stamp.mjs';
 import { isStepRunning, step } from './steps.mjs';
 
@@ -70,14 +70,7 @@ function install() {
   process.once('exit', () => isStepRunning() && findMissing() && stamp.remove());
   return step('Installing packages', stamp.isValid, async () => {
     stamp.remove();
-    // No install scripts, since they could download binaries.
-    const options = ['--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'];
-    // When npm packs or installs Fencepost, its own options reach this npm through the environment.
-    const own = ['--global=false', '--location=project', '--dry-run=false', '--prefix=.'];
-    await runOrStop(
-      npm('ci', ...options, ...own, '--include=optional', '--include=dev', '--include=peer'),
-      'npm could not install the packages; its own message is above.',
-    );
+    await npmInstall();
     acceptInstall();
     const missing = findMissing();
     if (missing) warn(`npm left out ${missing}. If this start fails without it, the next one installs again.`);

@@ -25,6 +25,18 @@ test('all steps run the first time and name themselves, and later only those who
   expect((await start()).steps).toEqual(['build', 'bundle', ...generate]);
 });
 
+test.each([
+  [{}, []],
+  [{ HAS_OTHER_ADDRESSES: '1' }, ['by name']],
+])('npm gets the address of each package, and looks them up only if that fails: %j', async (settings, later) => {
+  const { start, at } = newClone();
+  const lockFile = readFileSync(at('package-lock.json'), 'utf8');
+  expect(await start(settings)).toMatchObject(serves);
+  const fetched = readFileSync(at('fetched'), 'utf8').trim().split('\n');
+  expect(fetched).toEqual(['http://registry.test/npm/next/-/next-1.0.0.tgz', ...later]);
+  expect(readFileSync(at('package-lock.json'), 'utf8')).toBe(lockFile);
+});
+
 test('a failed step shows its program’s output and one line, and runs again the next time', async () => {
   const { start, node } = newClone();
   await node(['lib/node/install/setup.mjs', 'prepare']);
