@@ -1,6 +1,7 @@
 // A simulated learner follows a plan on the open site, through its real actions, routes and store.
 import { placement } from '#content/path.ts';
 import { addDays, dateAt } from '#lib/day.ts';
+import { makeMemo } from '#lib/memo.ts';
 import { findProfile } from '#lib/node/store/users.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 import type { Plan, PlanSettings, Progress, Step } from '#lib/plan/types.ts';
@@ -127,11 +128,15 @@ export async function followPlan(life: Life): Promise<Lived> {
   };
 }
 
+/** Several tests look at the same life, and one takes seconds. */
+const lives = makeMemo<Promise<Lived>>(40);
+
 /** The same on a site of its own. */
-export async function live(life: Life): Promise<Lived> {
-  const site = await openSite();
-  return followPlan(life).finally(() => site.close());
-}
+export const live = (life: Life): Promise<Lived> =>
+  lives(JSON.stringify(Object.entries({ seed: 1, missed: [], ...life }).sort()), async () => {
+    const site = await openSite();
+    return followPlan(life).finally(() => site.close());
+  });
 
 /** For a test that asks the planner directly. */
 export const newcomersProgress = async (): Promise<Progress> =>
