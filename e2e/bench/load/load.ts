@@ -4,7 +4,8 @@ import { maxBlockMs } from '../blocks/blocks.ts';
 import { showProgress } from '../measure/progress.ts';
 import { buildSite, withServer } from '../measure/server.ts';
 import { arrivalHours, gatherCrowd, learnersPerEvening, playCrowd, playedSeconds, type Timing } from './crowd.ts';
-import { eveningSeconds } from './evening.ts';
+import { eveningOf, eveningSeconds } from './evening.ts';
+import { type PageTimes, pagesTable, timesOfPages } from './history.ts';
 import { type Postgres, withPostgres } from './postgres.ts';
 import { type RequestKind, secondsPerDraft } from './request.ts';
 import { type Start, startTable, timesOfStart } from './start.ts';
@@ -21,7 +22,7 @@ type LoadRow = {
   readonly cpuMs: number;
   readonly peakMb: number;
 };
-export type Load = Start & { readonly rows: readonly LoadRow[] };
+export type Load = Start & { readonly rows: readonly LoadRow[]; readonly pageMs: PageTimes };
 
 function timesOf(timings: readonly Timing[], ...kinds: readonly RequestKind[]): Times {
   const sorted = timings.flatMap(({ kind, ms }) => (kinds.includes(kind) ? ms : [])).sort((one, other) => one - other);
@@ -53,8 +54,8 @@ function measure(postgres?: Postgres): Promise<LoadRow> {
 export async function benchOfLoad(runs: number): Promise<Load> {
   buildSite();
   const rows = [await measure(), await withPostgres(measure)].filter((row) => row !== null);
-  showProgress('fresh starts');
-  return { rows, ...(await timesOfStart(runs)) };
+  showProgress('a long history, and fresh starts');
+  return { rows, pageMs: await timesOfPages(), ...(await timesOfStart(runs)) };
 }
 
 const whole = (number: number): string => Math.round(number).toLocaleString('en');
@@ -74,12 +75,13 @@ const linesOf = ({ database, times, blockMs, cpuMs, peakMb }: LoadRow): readonly
   `  The server used ${whole((100 * cpuMs) / (playedSeconds * 1000))} % of a core, and at most ${whole(peakMb)} MB.`,
 ];
 
-export const loadTable = ({ rows, ...start }: Load): string =>
+export const loadTable = ({ rows, pageMs, ...start }: Load): string =>
   [
     `${whole(learnersPerEvening)} learners begin within ${arrivalHours} hours, and each studies for ${eveningSeconds / 60} minutes.`,
-    `These are ${playedSeconds} seconds from the middle of that evening, in real time.`,
+    `Each sends ${eveningOf(0, '').length} requests. These are ${playedSeconds} seconds from the middle of that evening, in real time.`,
     `A learner saves a draft every ${secondsPerDraft} seconds while typing, and a place at each screen of a lesson.`,
     ...(rows.length > 1 ? [] : ['PostgreSQL is not installed, so this shows SQLite alone.']),
     ...rows.flatMap(linesOf),
+    `\n${pagesTable(pageMs)}`,
     `\n${startTable(start)}`,
   ].join('\n');

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Running, root, startSite } from '../../support/site/own-site.ts';
 import { showProgress } from './progress.ts';
 
@@ -34,8 +35,8 @@ export function buildSite(): void {
   });
 }
 
-/** The production server on a SQLite file of its own, or on the PostgreSQL at `url`. */
-export async function withServer<T>(use: (server: SiteServer) => Promise<T>, url?: string): Promise<T> {
+/** The production server as soon as it listens, on a SQLite file of its own, or on the PostgreSQL at `url`. */
+export async function withNewServer<T>(use: (server: SiteServer) => Promise<T>, url?: string): Promise<T> {
   const folder = mkdtempSync(path.join(tmpdir(), 'fencepost-bench-'));
   const site = await startSite(path.join(folder, 'site.db'), {
     launcher: measuredNode,
@@ -48,3 +49,16 @@ export async function withServer<T>(use: (server: SiteServer) => Promise<T>, url
     rmSync(folder, { recursive: true, force: true });
   }
 }
+
+const idleMs = 300;
+
+/** The same, once it has warmed up and uses almost no processor time. */
+export const withServer = <T>(use: (server: SiteServer) => Promise<T>, url?: string): Promise<T> =>
+  withNewServer(async (server) => {
+    for (let usedMs = idleMs; usedMs > idleMs / 20;) {
+      const before = await server.read();
+      await sleep(idleMs);
+      usedMs = (await server.read()).cpuMs - before.cpuMs;
+    }
+    return use(server);
+  }, url);
