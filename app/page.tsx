@@ -4,6 +4,7 @@ import { Tonight as TonightSteps } from '#components/home/tonight.tsx';
 import { CalendarLink } from '#components/plan/calendar-link.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { LastMorningSummary } from '#components/progress/last-morning.tsx';
+import { RefreshOnBack } from '#components/progress/refresh-on-back.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import type { LocalDay } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
@@ -41,6 +42,7 @@ export default async function HomePage() {
     return (
       <article className="page page-wide">
         <NewDay today={day} refreshesOnReturn />
+        <RefreshOnBack renderedAt={now} />
         <Planned userId={who.id} settings={settings} now={now} day={day} />
         <ChangedLessons changed={changed} />
         {who.guest && (

@@ -2,9 +2,9 @@
 // The answers of a round: those that the server has, those that wait in this browser, and those given on this page.
 import { useRouter } from 'next/navigation';
 import { useEffect, useLayoutEffect, useState } from 'react';
-import { onChange } from '#lib/browser/offline/on-change.ts';
 import { nextTime, rowsNamed, saveDraftRows } from '#lib/browser/drafts/store.ts';
 import { askAgain } from '#lib/browser/me.ts';
+import { onChange } from '#lib/browser/offline/on-change.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { answersTo, type GivenAnswer, isRight, type RoundAnswer, type RoundQuestion } from '#lib/quiz/round-state.ts';
@@ -56,7 +56,8 @@ export function useRound(questions: readonly RoundQuestion[], saved: readonly Ro
       if (isOnline) router.refresh();
       return isOnline;
     }
-    return onChange(catchUp);
+    // The answer to a drill is saved as a draft.
+    return onChange(catchUp, { topic: 'drafts' });
   }, [router]);
   // As on the server, a wrong answer goes before a right one from another device.
   const known = [...visit.given, ...saved].toSorted((one, two) => Number(one.correct) - Number(two.correct));

@@ -27,9 +27,9 @@ function answerTrouble(): void {
   if (trouble === 'wrong-user' && isStoredGuest(browserUser())) void askAgain();
 }
 
-/** The server counts another tab's work as that of the tab which sends it. */
-function noticeOtherTabs(done: readonly Answered[]): void {
-  if (done.some(({ isOwn }) => !isOwn)) noteChanges(undefined);
+/** The server counts another tab's work as that of the tab which sends it. A refused draft gets another try. */
+function noticeUnmarked(done: readonly Answered[]): void {
+  if (done.some(({ isOwn, answer }) => !isOwn || answer.kind === 'drafts-full')) noteChanges(undefined);
 }
 
 /** The copy takes in grades by itself, an interview says when it has made cards, and the others change no card. */
@@ -50,7 +50,7 @@ export async function keepInSync(refreshPage: () => void, signal: AbortSignal): 
   }
   watchArrivals(refreshPage, signal);
   const syncIfBehind = (done: readonly Answered[]): unknown => done.some(leavesCopyBehind) && sync();
-  for (const listener of [answerTrouble, noticeOtherTabs, syncIfBehind])
+  for (const listener of [answerTrouble, noticeUnmarked, syncIfBehind])
     signal.addEventListener('abort', outbox.subscribe(listener));
   window.addEventListener(savedEvent, sync, { signal });
   window.addEventListener('online', sync, { signal });

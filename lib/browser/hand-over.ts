@@ -102,6 +102,7 @@ export async function findGuest({ id, proof }: BrowserUser, timeoutMs = 10_000):
 
 /** The tabs wait for the cookie before they load again. */
 async function reopenGuest(guest: BrowserUser): Promise<void> {
+  document.body.hidden = true;
   const reply = await findGuest(guest, maxReturnMs);
   const isReturning = reply?.kind !== 'found' || reply.next !== undefined;
   if (browserUser().id === guest.id) writeLocal(userKey, { ...browserUser(), isReturning, awaitsCookie: undefined });

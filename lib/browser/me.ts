@@ -95,11 +95,13 @@ export const askIfChanged = async (): Promise<boolean> => countAtAnswer === chan
 
 function askWithSave(): MeRequest {
   const lessons = shownLessons();
+  const { asked } = entryOf('');
   return {
     query: { lesson: lessons.join() },
     take(value) {
-      // The page may have changed meanwhile.
-      if (value && shownLessons().every((one) => lessons.includes(one))) beginAsking(lessons)(value);
+      // Meanwhile the page may have changed, or have had a newer answer.
+      const isCurrent = asked === entryOf('').asked && shownLessons().every((one) => lessons.includes(one));
+      if (value && isCurrent) beginAsking(lessons)(value);
       else void askAgain();
     },
   };

@@ -48,22 +48,27 @@ test('a return asks one question, and only the parts whose topic has changed fet
   expect([server.questions, fetches()]).toEqual([4, [1, 2]]);
 });
 
-test('a touch soon after a save asks nothing, and goes by what the save’s reply has told', async () => {
+test('a save’s reply lets the page catch up, and a touch soon after it asks nothing', async () => {
   const fetches = openPage();
   tab.noteSaved({ work: 'b', drafts: 'a' });
+  await vi.advanceTimersByTimeAsync(1);
+  expect(fetches()).toEqual([1, 1]);
   await comeBack();
   expect([server.questions, fetches()]).toEqual([0, [1, 1]]);
   await comeBack('pointermove', tab.restAfterSaveMs);
   expect(server.questions).toBe(1);
 });
 
-test('a change of window, and a key in a field, ask also just after a save', async () => {
+test('a change of window, entering a field and a key in it ask also just after a save', async () => {
   openPage();
   tab.noteSaved(server.marks);
   await comeBack('focus');
+  await comeBack('pointermove');
   Object.assign(document, { activeElement: { nodeName: 'TEXTAREA' } });
-  await comeBack('keydown');
+  await comeBack('focusin', 0);
   expect(server.questions).toBe(2);
+  await comeBack('keydown');
+  expect(server.questions).toBe(3);
 });
 
 test('after a failure the parts fetch once more, although the marks are the same', async () => {

@@ -1,5 +1,6 @@
 // Whether another tab or device has changed the learner's data. The replies to saves and to /api/me tell, and else a
 // tab asks one cheap question when the learner returns to it. Only then do its parts fetch what they show.
+import { listen, stopAll } from '#lib/listen.ts';
 import { type ChangeMarks, type ChangesReply, type ChangeTopic, tabHeader } from '#lib/sync/change-marks.ts';
 import { newId } from '../storage/id.ts';
 import { noteServerTime } from '../storage/server-time.ts';
@@ -16,7 +17,15 @@ export const tabHeaders: Readonly<Record<string, string>> = { [tabHeader]: newId
 /** Null if the server has not told them when it was last asked. */
 let known: ChangeMarks | null | undefined;
 let savedAt = -Infinity;
+/** The last return has asked nothing, and no reply has told since. */
+let hasRested = false;
 const counts = { work: 0, drafts: 0 };
+
+const watchers = new Set<() => Promise<void>>();
+
+function runWatchers(): void {
+  for (const catchUp of watchers) void catchUp();
+}
 
 /** Grows whenever the topic may have changed. */
 export const changeCount = (topic: ChangeTopic): number => counts.work + (topic === 'drafts' ? counts.drafts : 0);
@@ -31,8 +40,12 @@ export function noteChanges(marks: ChangeMarks | undefined): void {
 
 /** For the reply to a save. */
 export function noteSaved(marks: ChangeMarks | undefined): void {
+  const before = changeCount('drafts');
   savedAt = marks ? Date.now() : -Infinity;
+  hasRested = false;
   noteChanges(marks);
+  // After the outbox has passed on its receipts.
+  if (marks && changeCount('drafts') !== before) setTimeout(runWatchers);
 }
 
 async function askForChanges(): Promise<void> {
@@ -53,7 +66,6 @@ type WatchOptions = {
   readonly isImmediate?: boolean;
 };
 
-const watchers = new Set<() => Promise<void>>();
 let stopReturns: (() => void) | undefined;
 
 function isInField(): boolean {
@@ -63,14 +75,20 @@ function isInField(): boolean {
 
 async function catchUpAll(isTouch: boolean): Promise<void> {
   // Words should not be typed into a stale text.
-  const rests = isTouch && msSince(savedAt) < restAfterSaveMs && !isInField();
-  if (!rests) await askForChanges();
-  for (const catchUp of watchers) void catchUp();
+  hasRested = isTouch && msSince(savedAt) < restAfterSaveMs && !isInField();
+  if (!hasRested) await askForChanges();
+  runWatchers();
+}
+
+function watchReturns(): () => void {
+  // With a mouse, the first touch comes before the field has the focus.
+  const enterField = (): unknown => hasRested && isInField() && catchUpAll(false);
+  return stopAll(onReturn(catchUpAll), listen(window, 'focusin', enterField));
 }
 
 /**
- * Calls `fetchAgain` at a return to the tab, if the topic has changed. It resolves to false if the server did not
- * answer, and is then called at the next return too. Returns the function that stops it.
+ * Calls `fetchAgain` at a return to the tab or after a save, if the topic has changed. It resolves to false if the
+ * server did not answer, and is then called at the next return too. Returns the function that stops it.
  */
 export function onChange(
   fetchAgain: () => Promise<boolean>,
@@ -83,7 +101,7 @@ export function onChange(
     if (!(await fetchAgain())) seen = -1;
   }
   watchers.add(catchUp);
-  stopReturns ??= onReturn(catchUpAll);
+  stopReturns ??= watchReturns();
   if (isImmediate) void catchUp();
   return () => {
     watchers.delete(catchUp);

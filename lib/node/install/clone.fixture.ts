@@ -61,7 +61,7 @@ const packages: Record<string, Record<string, string>> = {
   },
   next: { 'dist/bin/next': `${make}('build', { '.next/server/page.js': 'whole' })` },
   esbuild: {
-    'index.js': `const outputs = ${JSON.stringify({ 'dist/fencepost.js': command, 'dist/built-course.js': '' })};
+    'index.js': `const outputs = ${JSON.stringify({ 'dist/fencepost.js': command, 'dist/built-course.js': ';' })};
       exports.build = async ({ stdin }) =>
         stdin ? { outputFiles: [] } : ${make}('bundle', outputs).then(() => ({ metafile: { outputs } }));`,
   },

@@ -40,8 +40,7 @@ async function installByAddress() {
   fs.writeFileSync(path.join(staging, 'package-lock.json'), lockFileFor(registry));
   for (const name of ['package.json', '.npmrc'].filter((one) => fs.existsSync(path.join(root, one))))
     fs.copyFileSync(path.join(root, name), path.join(staging, name));
-  // The second try has the patience that the user has set.
-  if (!(await run([...npmCi(path.relative(root, staging)), '--fetch-retries=0'])).isOk) return false;
+  if (!(await run(npmCi(path.relative(root, staging)))).isOk) return false;
   const installed = path.join(staging, 'node_modules');
   for (const name of fs.readdirSync(installed))
     fs.renameSync(path.join(installed, name), path.join(packagesFolder, name));

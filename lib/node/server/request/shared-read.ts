@@ -6,7 +6,7 @@ import { type ThisRequest, thisRequest } from './this-request.ts';
 
 type Read<Who, Rest extends unknown[], Result> = (owner: Who, ...rest: Rest) => Promise<Result>;
 
-/** Reads once in a GET for the same arguments, compared as JSON. Other requests, and transactions, read each time. */
+/** Reads once for arguments with the same JSON, while the request `isReadOnly`. A transaction reads each time. */
 export function sharedRead<Who extends Owner, Rest extends unknown[], Result>(
   read: Read<Who, Rest, Result>,
 ): Read<Who, Rest, Result> {
