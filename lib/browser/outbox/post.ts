@@ -53,7 +53,8 @@ export const post: Send = async (viewerId, batch) => {
   // Only a batch of one can be too long, and it must not block the others.
   if (response.status === 413 && batch.length === 1) return [{ kind: 'too-long' }];
   const { kind, answers = [], changes, me = null } = (await response.json()) as Reply;
+  // A new user starts the page's listeners again, so they get the receipts first.
+  if (marks && kind === 'answered') setTimeout(marks.take, 0, me);
   noteSaved(changes);
-  if (kind === 'answered') marks?.take(me);
   return kind === 'somebody-else' ? 'wrong-user' : answers;
 };
