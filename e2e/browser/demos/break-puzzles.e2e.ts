@@ -20,7 +20,7 @@ import { test } from '../../support/test.ts';
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 const report = (page: Page): Locator => page.locator('[data-report]');
 const nextPuzzle = (page: Page): Locator => page.getByRole('link', { name: 'Next puzzle' });
-const saved = (page: Page): Promise<unknown> => page.waitForResponse((response) => response.url().includes('/api/me'));
+const saved = (page: Page): Promise<unknown> => page.waitForResponse('**/api/reviews');
 
 async function open(page: Page, id: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -114,7 +114,7 @@ test('turned knobs have an address; a repair from a link counts once its reader 
   expect(sent).toEqual([]);
   await radio(other, 0, puzzle.knobs[0]?.settings[0]?.label).click();
   await radio(other, 0).click();
-  const kept = other.waitForResponse((response) => response.url().includes('/api/me'));
+  const kept = other.waitForResponse('**/api/reviews');
   await search.press('Enter');
   await expect(other.getByText('That is the cheapest repair.')).toBeVisible({ timeout: 30_000 });
   await expect(other.getByText('These settings came from a link')).toHaveCount(0);
