@@ -1,8 +1,8 @@
 // What the editor's fields show: the draft, or without one the card as the server has it now.
 import { useEffect, useState } from 'react';
-import { onChange } from '#lib/browser/offline/on-change.ts';
 import { cardDraftPrefix, fetchCardText, recoverEdits } from '#lib/browser/drafts/cards.ts';
 import { type Draft, useDraft } from '#lib/browser/drafts/use-draft.ts';
+import { onChange } from '#lib/browser/offline/on-change.ts';
 import type { EditedText } from '#lib/cards/own-card.ts';
 
 export type CardFields = Pick<EditedText, 'front' | 'back' | 'changedAt'> & { readonly tags: string };

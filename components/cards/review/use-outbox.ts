@@ -5,6 +5,7 @@ import { useOutboxState } from '#components/sync/use-save.ts';
 import { askAgain, showDue } from '#lib/browser/me.ts';
 import { changesOf } from '#lib/browser/outbox/operation-store.ts';
 import { type Answered, type OutboxState, outbox } from '#lib/browser/outbox/outbox.ts';
+import { askWithNextSave } from '#lib/browser/outbox/post.ts';
 import { userOfPage } from '#lib/browser/storage/browser-user.ts';
 import { serverTime } from '#lib/browser/storage/server-time.ts';
 import type { Weights } from '#lib/cards/schedule/schedule.ts';
@@ -24,6 +25,7 @@ export function useOutbox(
 ): ReviewOutbox {
   const isFromCopy = useContext(FromCopy);
   const counted = useRef(0);
+  const isCountInReply = useRef(false);
   const onReceipts = useEffectEvent((answered: readonly Answered[]) => {
     for (const one of answered) if ('cardId' in one) onAnswer(one, one.answer);
     const { waiting, trouble } = outbox.state;
@@ -35,17 +37,19 @@ export function useOutbox(
     const isPlain = waiting === 0 && answered.every(({ waited, answer }) => !waited && answer.kind === 'saved');
     const left = isPlain ? cardsLeft() : 0;
     if (left > 0) showDue(left);
-    else void askAgain();
+    else if (!isPlain || !isCountInReply.current) void askAgain();
   });
   useEffect(() => {
     const unsubscribe = outbox.subscribe((answered) => onReceipts(answered));
     void outbox.flush();
     return unsubscribe;
   }, []);
-  return {
-    push: (operation) => outbox.push(operation, { owner: userOfPage(viewerId), isFromCopy }),
-    sending: useOutboxState(),
-  };
+  function push(operation: CardOperation): void {
+    isCountInReply.current = cardsLeft() === 0;
+    if (isCountInReply.current) askWithNextSave();
+    outbox.push(operation, { owner: userOfPage(viewerId), isFromCopy });
+  }
+  return { push, sending: useOutboxState() };
 }
 
 /** A page's cards, with this browser's reviews that the page does not know of. Applying it twice changes nothing. */

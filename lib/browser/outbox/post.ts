@@ -31,13 +31,21 @@ export function askWithSaves(ask: () => MeRequest): void {
   askForMe = ask;
 }
 
+let isMeWanted = false;
+
+/** For a grade after which the page cannot count the due cards itself. */
+export function askWithNextSave(): void {
+  isMeWanted = true;
+}
+
 /** A review counts its own cards, an interview asks when it has made some, and typed words change no mark. */
 const changesMarks = (one: Sent): boolean =>
   one.owner === visitorId ||
   ('cardId' in one ? one.waited : !['draft', 'first-try'].includes(one.kind) && (one.kind !== 'move' || one.waited));
 
 export const post: Send = async (viewerId, batch) => {
-  const marks = batch.some(changesMarks) ? askForMe?.() : undefined;
+  const marks = isMeWanted || batch.some(changesMarks) ? askForMe?.() : undefined;
+  isMeWanted = false;
   const operations = batch.map(({ id: reviewId, owner: _, ...rest }) => ({ ...rest, reviewId }));
   const response = await fetch('/api/reviews', {
     method: 'POST',
