@@ -10,6 +10,7 @@ import { Fence } from '#components/progress/fence.tsx';
 import { RefreshOnBack } from '#components/progress/refresh-on-back.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import type { LocalDay } from '#lib/day.ts';
+import { firstMinuteProps } from '#lib/node/server/lessons/first-minute.ts';
 import { loadMarks } from '#lib/node/server/progress/chapters.ts';
 import { loadOpenWork } from '#lib/node/server/progress/open-work.ts';
 import { loadOverview, type Overview } from '#lib/node/server/progress/overview.ts';
@@ -17,7 +18,6 @@ import { findStoppedAt, type StoredSettings } from '#lib/node/store/plans.ts';
 import { afterPlan, continuationsOf } from '#lib/progress/continuations.ts';
 import { isAnyBegun } from '#lib/progress/marks.ts';
 import { nextChapterOf } from '#lib/progress/next-steps.ts';
-import { firstMinuteProps } from './first-minute-props.ts';
 
 export const VisitorHome = (): ReactNode => <Welcome {...firstMinuteProps()} returning={null} />;
 

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { FirstMinute } from '#components/home/first-minute.tsx';
 import { LinkRows } from '#components/home/link-rows.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { firstMinuteProps } from '../../first-minute-props.ts';
+import { firstMinuteProps } from '#lib/node/server/lessons/first-minute.ts';
 
 const title = 'Why locks, in one minute';
 const description = 'Two servers sell the last seat of a flight. Stop them, one step at a time.';

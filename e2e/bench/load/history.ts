@@ -2,7 +2,9 @@
 import { randomUUID } from 'node:crypto';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
-import { storeAnswer } from '#lib/node/server/practice/answers.fixture.ts';
+import { setSiteSettings } from '#lib/node/server/fresh-site.fixture.ts';
+import { answerQuestion } from '#lib/node/server/plan/learner/answers.fixture.ts';
+import { signedIn } from '#lib/node/server/plan/learner/life.fixture.ts';
 import { closeDatabase, setDatabase } from '#lib/node/store/database.ts';
 import { openSqlite } from '#lib/node/store/sqlite/open.ts';
 import { dayMs } from '#lib/time.ts';
@@ -35,8 +37,13 @@ async function storeHistory(file: string, now: number): Promise<string> {
     })),
   });
   setDatabase(() => openSqlite(file));
-  for (let at = 0; at < history.attempts; at += 1)
-    await storeAnswer(userId, allQuestions()[at % 12]!.id, now - ((history.attempts - at) * dayMs) / 2);
+  setSiteSettings();
+  const timeOf = (at: number): number => now - ((history.attempts - at) * dayMs) / 2;
+  const learner = await signedIn(userId, timeOf(0), { types: true, isFlawless: true });
+  for (let at = 0; at < history.attempts; at += 1) {
+    learner.now = timeOf(at);
+    await answerQuestion(learner, allQuestions()[at % 12]!.id);
+  }
   await closeDatabase();
   return token;
 }

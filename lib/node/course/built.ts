@@ -6,7 +6,7 @@ import { deserialize, serialize } from 'node:v8';
 import { perProcess } from '#lib/node/per-process.ts';
 
 /** The values of one file may share objects. A file is read when the first of them is needed. */
-type BuiltFile = 'lessons' | 'practice' | 'topics';
+type BuiltFile = 'home' | 'lessons' | 'practice' | 'topics';
 type Values = Readonly<Record<string, unknown>>;
 
 const pathOf = (file: BuiltFile): string =>

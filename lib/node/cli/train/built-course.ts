@@ -5,9 +5,11 @@ import { topicModel } from '#lib/node/course/practice/clarifying.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { allRetired } from '#lib/node/course/retired.ts';
+import { firstMinuteProps } from '#lib/node/server/lessons/first-minute.ts';
 
 const questions = allQuestions();
 const rubrics = new Map(questions.map(({ id }) => [id, rubricOf(id)]));
+writeBuilt('home', { story: firstMinuteProps() });
 writeBuilt('lessons', { lessons: allLessons(), retired: allRetired() });
 writeBuilt('practice', { questions, rubrics });
 writeBuilt('topics', { model: topicModel() });
