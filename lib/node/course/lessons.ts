@@ -14,7 +14,7 @@ import { perObject } from '#lib/memo.ts';
 import { perProcess } from '#lib/node/per-process.ts';
 import { intro } from '#lib/plan/types.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
-import { builtValue } from './built.ts';
+import { builtValue } from './mdx/built.ts';
 import {
   attributes,
   elements,

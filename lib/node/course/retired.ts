@@ -5,8 +5,8 @@ import path from 'node:path';
 import { sourceByKey } from '#content/sources.ts';
 import type { Card } from '#lib/cards/card.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
-import { builtValue } from './built.ts';
 import { namingFile, parseOrThrow, perCourse, readQuiz } from './lessons.ts';
+import { builtValue } from './mdx/built.ts';
 import { attributes, elements, headingsOf, lineOf, type MdxNode, parse, splitFrontMatter } from './mdx/mdx.ts';
 import { cardSchema, retiredFrontMatterSchema } from './schema.ts';
 

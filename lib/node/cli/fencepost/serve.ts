@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import http from 'node:http';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { serveBuiltCourse } from '#lib/node/course/built.ts';
+import { serveBuiltCourse } from '#lib/node/course/mdx/built.ts';
 import { siteFolder } from '#lib/node/install/installation.mjs';
 import { shareLargeLibraries } from '#lib/node/large-libraries.ts';
 import { front } from '#lib/node/server/http/front.ts';

@@ -1,6 +1,7 @@
 // The build runs this beside Next's.
-import { writeBuilt } from '#lib/node/course/built.ts';
+
 import { allLessons } from '#lib/node/course/lessons.ts';
+import { writeBuilt } from '#lib/node/course/mdx/built.ts';
 import { topicModel } from '#lib/node/course/practice/clarifying.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';

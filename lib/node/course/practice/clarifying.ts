@@ -7,7 +7,7 @@ import type { MockTopic } from '#lib/practice/interview/mock.ts';
 import type { HeardQuestion, Inquiry } from '#lib/practice/mock/asking.ts';
 import { hearQuestion } from '#lib/practice/mock/hear-question.ts';
 import { type LabelledQuestion, learnTopics, questionLabels, type TopicModel } from '#lib/practice/mock/topic-model.ts';
-import { builtValue } from '../built.ts';
+import { builtValue } from '../mdx/built.ts';
 
 export const linesOf = (name: string): readonly string[] =>
   readFileSync(path.join(process.cwd(), 'content', 'clarifying', `${name}.txt`), 'utf8')

@@ -4,7 +4,7 @@ import path from 'node:path';
 import * as z from 'zod';
 import type { Rubric } from '#lib/practice/rubric.ts';
 import type { WholeAnswer } from '#lib/practice/template/whole-answer.ts';
-import { builtValue } from '../built.ts';
+import { builtValue } from '../mdx/built.ts';
 import { splitFrontMatter } from '../mdx/mdx.ts';
 import { slug } from '../mdx/slug.ts';
 import { rubricOf } from './rubrics.ts';

@@ -7,7 +7,7 @@ import { checks, locks } from '#lib/practice/attack/design.ts';
 import type { Idea } from '#lib/practice/claim.ts';
 import { levels, type Rubric } from '#lib/practice/rubric.ts';
 import { offeredWays } from '#lib/practice/template/options.ts';
-import { builtValue } from '../built.ts';
+import { builtValue } from '../mdx/built.ts';
 import { parseYamlOnce } from '../mdx/parse-once.ts';
 import { slug } from '../mdx/slug.ts';
 import { allIdeas, sectionAddress } from './ideas.ts';

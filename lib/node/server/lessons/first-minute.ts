@@ -2,8 +2,8 @@ import 'server-only';
 import { rushRuns } from '#content/live/rush.ts';
 import type { Card } from '#lib/cards/card.ts';
 import type { LiveRun } from '#lib/demo/live/live-demo.ts';
-import { builtValue } from '#lib/node/course/built.ts';
 import { cardById } from '#lib/node/course/cards.ts';
+import { builtValue } from '#lib/node/course/mdx/built.ts';
 
 const firstCards = ['seat-14a-race', 'recall-ttl-too-short', 'recall-fencing-token'];
 
