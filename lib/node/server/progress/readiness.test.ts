@@ -204,7 +204,9 @@ describe('loadReadiness', () => {
     for (const { id } of cards) await grade(one, id, 3);
     await answer(one, booking.points[0]!.reply, now);
     await storeLessonRead(one, 'seat-14a', now);
-    expect(await at(two)).toEqual(nothing);
+    const { forecastRecall, ...other } = await at(two);
+    expect({ ...other, forecastRecall: nothing.forecastRecall }).toEqual(nothing);
+    expect(forecastRecall()).toEqual({ today: 0, later: 0 });
     expect(nothing).toMatchObject({ hasBegun: false, expected: 0 });
   });
 });
