@@ -2,8 +2,8 @@
 // Starts background.ts on every page. Renders nothing.
 import { usePathname, useRouter } from 'next/navigation';
 import { useEffect, useRef, useState } from 'react';
-import { onChange } from '#lib/browser/offline/on-change.ts';
 import { askAgain, askIfChanged, useMe } from '#lib/browser/me.ts';
+import { onChange } from '#lib/browser/offline/on-change.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { userNamedIn } from '#lib/browser/storage/browser-user.ts';
 import { watchResets } from '#lib/browser/storage/tab-reset.ts';

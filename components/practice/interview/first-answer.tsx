@@ -3,9 +3,9 @@
 import { useRouter } from 'next/navigation';
 import { useActionState, useEffect, useState } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { onChange } from '#lib/browser/offline/on-change.ts';
 import { refreshMe } from '#lib/browser/me.ts';
 import { fetchJson } from '#lib/browser/offline/fetch-json.ts';
+import { onChange } from '#lib/browser/offline/on-change.ts';
 import { answerSeconds } from '#lib/practice/clock.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
 import { UnusedDrafts } from '../unused-drafts.tsx';

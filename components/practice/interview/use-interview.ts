@@ -1,9 +1,9 @@
 'use client';
 // Connects the screens of one attempt to its store.
 import { useEffect, useState, useSyncExternalStore } from 'react';
-import { onChange } from '#lib/browser/offline/on-change.ts';
 import { type InterviewAddress, type InterviewStore, openInterview, type Snapshot } from '#lib/browser/interview.ts';
 import { refreshMe } from '#lib/browser/me.ts';
+import { onChange } from '#lib/browser/offline/on-change.ts';
 import { type Interview, stampsOf } from '#lib/practice/interview/interview.ts';
 import type { OfferedModel } from '#lib/practice/model/service.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
