@@ -8,7 +8,7 @@ import { siteFolder } from '#lib/node/install/installation.mjs';
 import { shareLargeLibraries } from '#lib/node/large-libraries.ts';
 import { front } from '#lib/node/server/http/front.ts';
 import { startMaintenance } from '#lib/node/server/http/maintenance.ts';
-import { warmUp } from '#lib/node/server/http/warm-up.ts';
+import { startGrader, warmUp } from '#lib/node/server/http/warm-up.ts';
 import { setModelSources } from '#lib/node/settings/model-settings.ts';
 import type { SiteSettings } from '#lib/node/settings/read.ts';
 import { closeDatabase, database, setDatabase } from '#lib/node/store/database.ts';
@@ -49,7 +49,10 @@ export async function serve(settings: SiteSettings, dev: boolean): Promise<void>
   setDatabase(storageOf(settings).open);
   setModelSources(settings.readFrom);
   shareLargeLibraries();
-  if (!dev) serveBuiltCourse();
+  if (!dev) {
+    serveBuiltCourse();
+    await startGrader();
+  }
   const server = http.createServer({ keepAliveTimeout });
   closeOnSignal(server);
   // Now, so that no request waits for it. If it fails, the next request tries again and reports why.

@@ -24,6 +24,8 @@ export function serveBuiltCourse(): void {
   slot.isServed = true;
 }
 
+export const servesBuiltCourse = (): boolean => slot.isServed === true;
+
 /** Undefined unless this process serves a built site. */
 export function builtValue<Value>(file: BuiltFile, name: string): Value | undefined {
   if (!slot.isServed) return undefined;

@@ -50,20 +50,17 @@ async function renderFirstPages(site: http.RequestListener, afterEach: () => Pro
   }
 }
 
+/** Its thread loads on another core, while this one loads Next. If it fails, the first answer starts it again. */
+export async function startGrader(): Promise<void> {
+  const grader = (await import('../practice/grader-thread.ts')).graderThread();
+  setReader(grader.run);
+  grader.start().catch(() => {});
+}
+
 /** Call it once the server listens. If a step fails, the first request that needs it reports why. */
 export async function warmUp(server: http.Server, site: http.RequestListener): Promise<void> {
-  const grader = import('../practice/grader-thread.ts').then(({ graderThread }) => graderThread());
-  setReader(async (job) => (await grader).run(job));
   const done = new AbortController();
-  const pause = watchRequests(server, done.signal);
-  let started: Promise<unknown> | undefined;
-  async function afterPage(): Promise<void> {
-    await pause();
-    // Its thread would slow the very first page down.
-    started ??= grader.then(({ start }) => start()).catch(() => {});
-  }
-  await renderFirstPages(site, afterPage).catch(() => {});
-  await started;
+  await renderFirstPages(site, watchRequests(server, done.signal)).catch(() => {});
   done.abort();
   flushCompileCache();
 }

@@ -2,19 +2,32 @@
 // gives it a file of its own in the bundle.
 import 'server-only';
 import { once } from 'node:events';
+import { flushCompileCache, getCompileCacheDir } from 'node:module';
+import path from 'node:path';
 import { type MessagePort, parentPort, Worker, workerData } from 'node:worker_threads';
+import { serveBuiltCourse, servesBuiltCourse } from '#lib/node/course/mdx/built.ts';
 import { warmUpGrader } from '#lib/node/course/practice/grader.ts';
 import { makeMutex } from '#lib/node/mutex.ts';
 import { type AnswerReader, type GraderJob, type GraderResult, readInPlace } from './grading.ts';
 
 type GraderThread = {
-  /** Resolves when the grader has read its files. */
+  /** Resolves when the thread takes jobs. */
   start(): Promise<unknown>;
   run: AnswerReader;
   stop(): Promise<unknown>;
 };
 
 const role = 'grader';
+
+/** A thread shares neither the built course nor the compiled code by itself. */
+function newWorker(): Worker {
+  // Node names the subfolder of its own version.
+  const compiled = getCompileCacheDir();
+  return new Worker(new URL(import.meta.url), {
+    workerData: { role, isBuilt: servesBuiltCourse() },
+    env: { ...process.env, ...(compiled && { NODE_COMPILE_CACHE: path.dirname(compiled) }) },
+  });
+}
 
 /** The thread starts at its first use, and again after it has failed or was stopped. */
 export function graderThread(): GraderThread {
@@ -23,7 +36,7 @@ export function graderThread(): GraderThread {
 
   async function start(): Promise<Worker> {
     if (worker) return worker;
-    worker = new Worker(new URL(import.meta.url), { workerData: role }).on('error', stop);
+    worker = newWorker().on('error', stop);
     await once(worker, 'message');
     worker.unref();
     return worker;
@@ -47,9 +60,11 @@ export function graderThread(): GraderThread {
 }
 
 async function answerJobs(port: MessagePort): Promise<void> {
-  await warmUpGrader();
+  if (workerData.isBuilt) serveBuiltCourse();
   port.on('message', async (job: GraderJob) => port.postMessage((await Promise.allSettled([readInPlace(job)]))[0]));
   port.postMessage('ready');
+  await warmUpGrader();
+  flushCompileCache();
 }
 
-if (parentPort && workerData === role) await answerJobs(parentPort);
+if (parentPort && workerData?.role === role) await answerJobs(parentPort);
