@@ -1,8 +1,14 @@
 // What a verdict says about values that every search keeps fixed, and about events that never come.
 // @module-tag slow
 import { describe, expect, test } from 'vitest';
-import { client, drop, script, take } from '../entry/locks.fixture.ts';
+import { client, drop, filesOf, script, take } from '../entry/locks.fixture.ts';
+import { openLock } from '../entry/open-lock.ts';
+import { nodeInterpreter } from '../interpreter.fixture.ts';
+import { programWithOwnTtl, realTtl } from '../search/program.ts';
 import { firstVerdictOf } from '../verdicts.fixture.ts';
+import { fixedValueLimits } from './fixed-values.ts';
+
+const interpreter = await nodeInterpreter();
 
 const lock = ({ head = '', key = 'name', owner = '""', during = '', work = 'return await fn();', end = drop }) =>
   `${client} import os from 'node:os'; import { createHash } from 'node:crypto'; ${head}
@@ -13,6 +19,26 @@ export async function withLock(name, fn) {
   try { ${work} } finally { ${end === drop ? 'await release()' : end}; }
 }`;
 const headlineOf = (parts) => firstVerdictOf(lock(parts)).headline;
+
+/** Without the search, which is the same for locks that differ only in their key. */
+function limitsOf(parts) {
+  const { sandbox } = openLock(interpreter, filesOf(lock(parts)));
+  try {
+    const { gaps, shared } = fixedValueLimits(programWithOwnTtl(sandbox, realTtl));
+    return { gap: gaps[0] && `line ${gaps[0].line} ${gaps[0].words}`, shared };
+  } finally {
+    sandbox.close();
+  }
+}
+
+test('the headline names a key that depends on the machine, and a setting that all processes must share', () => {
+  expect(headlineOf({ key: 'os.hostname() + name' })).toContain(
+    'Partly checked: line 4 uses a key that depends on os.hostname(), which',
+  );
+  expect(headlineOf({ key: 'process.env.APP + name', owner: 'os.hostname()' })).toBe(
+    'No bug found (if APP is the same in all processes)',
+  );
+});
 
 describe('a key is partly checked if it depends on', () => {
   test.each([
@@ -64,9 +90,7 @@ describe('a key is partly checked if it depends on', () => {
     ['the time zone', 'new Date(0).getTimezoneOffset()'],
     ['a random number', '(Math.random() < 0.995)'],
   ])('%s, as in %s', (name, key, head = '') => {
-    expect(headlineOf({ head, key: `${key} + name` })).toContain(
-      `Partly checked: line 4 uses a key that depends on ${name}, which`,
-    );
+    expect(limitsOf({ head, key: `${key} + name` }).gap).toContain(`line 4 uses a key that depends on ${name}, which`);
   });
 });
 
@@ -90,9 +114,7 @@ describe('a prefix from a setting is a condition', () => {
     ['nconf.get(redis:prefix)', "nconf.get('redis:prefix')", "import nconf from 'nconf';"],
     ['env.get(LOCK_PREFIX)', "env.get('LOCK_PREFIX').default('a').asString()", "import env from 'env-var';"],
   ])('%s, as in %s', (name, key, head = '') => {
-    expect(headlineOf({ head, key: `${key} + name`, owner: 'os.hostname()' })).toBe(
-      `No bug found (if ${name} is the same in all processes)`,
-    );
+    expect(limitsOf({ head, key: `${key} + name`, owner: 'os.hostname()' })).toEqual({ shared: [name] });
   });
 
   const imports = "import config from '../config'; import { load, keyPrefix } from '@acme/util';";
@@ -103,9 +125,9 @@ describe('a prefix from a setting is a condition', () => {
     `const all = Object.freeze({ prefix: process.env.APP, owner: ${machine} });`,
     `const all = {}; all.prefix = config.prefix; all.owner = ${machine};`,
   ])('also beside an owner with the host name, as in %s', (head) => {
-    expect(headlineOf({ head: imports + head, key: 'all.prefix + name', owner: 'all.owner' })).toMatch(
-      /^No bug found \(if \S+ is the same/,
-    );
+    expect(limitsOf({ head: imports + head, key: 'all.prefix + name', owner: 'all.owner' })).toEqual({
+      shared: [expect.any(String)],
+    });
   });
 
   test.each([
@@ -124,9 +146,7 @@ describe('a prefix from a setting is a condition', () => {
     ['keyPrefix({ name, host: os.hostname() })'],
     ["config.get('prefix')", "config.set('prefix', os.hostname());"],
   ])('but not if the machine or the date may take its place, as in %s %s', (key, head = '') => {
-    expect(headlineOf({ head: imports + head, key: `${key} + name` })).toContain(
-      'Partly checked: line 4 uses a key that depends on',
-    );
+    expect(limitsOf({ head: imports + head, key: `${key} + name` }).gap).toContain('line 4 uses a key that depends on');
   });
 
   test.each([
