@@ -4,7 +4,8 @@ import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'v
 import { dayAt } from '#lib/day.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { beginEvening, eveningNow } from '#lib/node/server/plan/evenings.ts';
-import { readInPlace, setReader } from '#lib/node/server/practice/grading.ts';
+import { setReader } from '#lib/node/server/practice/grader-jobs.ts';
+import { readInPlace } from '#lib/node/server/practice/grading.ts';
 import { viewerOrGuest } from '#lib/node/server/session/viewer.ts';
 import { saversFor } from '#lib/node/server/sync/work.ts';
 import { transact } from '#lib/node/store/database.ts';

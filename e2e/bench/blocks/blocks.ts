@@ -22,8 +22,8 @@ async function settingOf({ address, database }: SiteServer, tables: Tables): Pro
   const weights = JSON.stringify(FSRS6_DEFAULT_WEIGHTS.map((weight) => weight * 0.99));
   const Fit = [{ weights, reviews: tables.ReviewLog!.length, lossBefore: 0.5, lossAfter: 0.4, at: new Date() }];
   const newGuest: Setting['newGuest'] = async (options) => {
-    const { userId, token } = await storeLearner(database, { ...tables, ...(options?.hasFit && { Fit }) });
-    return { id: userId, client: clientOf(address, token) };
+    const learner = await storeLearner(database, { ...tables, ...(options?.hasFit && { Fit }) });
+    return { id: learner.userId, client: clientOf(address, learner) };
   };
   return { learner: (await newGuest()).client, newVisitor: () => clientOf(address), newGuest };
 }

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { tabHeader } from '#lib/sync/change-marks.ts';
 import { type Receipt, visitorId } from '#lib/sync/operation.ts';
 import { actionNamed, callAction } from '../../support/site/server-actions.ts';
-import { sessionCookie } from '../../support/site/stored-learner.ts';
+import { type StoredLearner, sessionCookie } from '../../support/site/stored-learner.ts';
 import { zone } from '../review/learners.ts';
 
 export type Client = {
@@ -19,7 +19,8 @@ function expecting(expected: string, answer: Buffer): string {
   return String(answer);
 }
 
-export function clientOf(address: string, token?: string): Client {
+export function clientOf(address: string, learner?: StoredLearner): Client {
+  const { token, userId: viewerId = visitorId } = learner ?? {};
   const cookies = new Map([['fencepost-zone', zone], ...(token ? [[sessionCookie, token] as const] : [])]);
   const tab = randomUUID();
   const headers = (): Record<string, string> => ({
@@ -42,7 +43,7 @@ export function clientOf(address: string, token?: string): Client {
     send,
     async save(given, expected, me) {
       const operations = [given].flat().map((operation) => ({ ...operation, reviewId: randomUUID() }));
-      const answer = await send('/api/reviews', JSON.stringify({ viewerId: visitorId, operations, me }));
+      const answer = await send('/api/reviews', JSON.stringify({ viewerId, operations, me }));
       const { answers } = JSON.parse(expecting(expected ?? '"answered"', answer)) as { answers: readonly Receipt[] };
       const unsaved = expected ? -1 : operations.findIndex((_, at) => answers[at]?.kind !== 'saved');
       if (unsaved >= 0)

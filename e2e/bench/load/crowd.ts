@@ -24,7 +24,7 @@ export type Timing = { readonly kind: RequestKind; readonly ms: number };
 /** Stores the learners who send a request in the played part, and brings their evenings to where it finds them. */
 export async function gatherCrowd({ address, database }: SiteServer): Promise<readonly Learner[]> {
   const tables = learnersAt(Date.now(), earlierReviews)['evening begun']!;
-  const newClient = async (): Promise<Client> => clientOf(address, (await storeLearner(database, tables)).token);
+  const newClient = async (): Promise<Client> => clientOf(address, await storeLearner(database, tables));
   const { course } = JSON.parse(String(await clientOf(address).send('/api/deck'))) as { course: string };
   for (let number = 0; number < warmUpEvenings; number += 1) {
     const client = await newClient();

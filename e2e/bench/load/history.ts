@@ -8,7 +8,7 @@ import { signedIn } from '#lib/node/server/plan/learner/life.fixture.ts';
 import { closeDatabase, setDatabase } from '#lib/node/store/database.ts';
 import { openSqlite } from '#lib/node/store/sqlite/open.ts';
 import { dayMs } from '#lib/time.ts';
-import { storeLearner } from '../../support/site/stored-learner.ts';
+import { type StoredLearner, storeLearner } from '../../support/site/stored-learner.ts';
 import { clientOf } from '../blocks/client.ts';
 import { withServer } from '../measure/server.ts';
 import { learnersAt } from '../review/learners.ts';
@@ -21,7 +21,7 @@ const visits = 12;
 export type PageTimes = Readonly<Record<string, number>>;
 
 /** Returns their session's token. They have read four chapters, and have not begun tonight's evening. */
-async function storeHistory(file: string, now: number): Promise<string> {
+async function storeHistory(file: string, now: number): Promise<StoredLearner> {
   const tables = learnersAt(now, history.reviews)['plan with a date']!;
   const quizzes = allLessons().flatMap((lesson) => lesson.quizzes.filter(({ kind }) => kind === 'single'));
   const { userId, token } = await storeLearner(file, {
@@ -45,7 +45,7 @@ async function storeHistory(file: string, now: number): Promise<string> {
     await answerQuestion(learner, allQuestions()[at % 12]!.id);
   }
   await closeDatabase();
-  return token;
+  return { userId, token };
 }
 
 export const timesOfPages = (): Promise<PageTimes> =>

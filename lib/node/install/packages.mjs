@@ -51,7 +51,7 @@ export function findMissing() {
 }
 
 /** Files that never run, packages that the lock file lists by themselves, and what the driver's step makes. */
-const notChecked = /\.(map|md)$|\/node_modules$|\/better-sqlite3\/build$/;
+const notChecked = /\.(map|mdx?|d\.[cm]?ts)$|\/node_modules$|\/better-sqlite3\/build$/;
 
 const installStamp = () => openStamp('node_modules/.fencepost/install', ['package-lock.json']);
 

@@ -7,7 +7,6 @@ import { serveBuiltCourse } from '#lib/node/course/mdx/built.ts';
 import { siteFolder } from '#lib/node/install/installation.mjs';
 import { shareLargeLibraries } from '#lib/node/large-libraries.ts';
 import { front } from '#lib/node/server/http/front.ts';
-import { startMaintenance } from '#lib/node/server/http/maintenance.ts';
 import { startGrader, warmUp } from '#lib/node/server/http/warm-up.ts';
 import { setModelSources } from '#lib/node/settings/model-settings.ts';
 import type { SiteSettings } from '#lib/node/settings/read.ts';
@@ -60,5 +59,8 @@ export async function serve(settings: SiteSettings, dev: boolean): Promise<void>
   const site = front(await startNext(settings, dev), dev);
   server.on('request', site);
   await once(server.listen(settings.PORT, settings.LISTEN_ADDRESS), 'listening');
-  void Promise.resolve(dev || warmUp(server, site)).then(startMaintenance);
+  // Maintenance needs much of the course, so the first pages do not wait for it to load.
+  void Promise.resolve(dev || warmUp(server, site))
+    .then(() => import('#lib/node/server/http/maintenance.ts'))
+    .then(({ startMaintenance }) => startMaintenance());
 }

@@ -5,7 +5,7 @@ import http from 'node:http';
 import { flushCompileCache } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { setReader } from '../practice/grading.ts';
+import { setReader } from '../practice/grader-jobs.ts';
 
 /** Next loads its renderer with the first page, the engine with the first demo, and a route even to refuse a GET. */
 const firstPages = ['/', '/api/me', '/review', '/api/reviews', '/api/deck', '/demos/seat-14a', '/api/auth/providers'];

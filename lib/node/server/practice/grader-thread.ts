@@ -6,9 +6,8 @@ import { flushCompileCache, getCompileCacheDir } from 'node:module';
 import path from 'node:path';
 import { type MessagePort, parentPort, Worker, workerData } from 'node:worker_threads';
 import { serveBuiltCourse, servesBuiltCourse } from '#lib/node/course/mdx/built.ts';
-import { warmUpGrader } from '#lib/node/course/practice/grader.ts';
 import { makeMutex } from '#lib/node/mutex.ts';
-import { type AnswerReader, type GraderJob, type GraderResult, readInPlace } from './grading.ts';
+import type { AnswerReader, GraderJob, GraderResult } from './grader-jobs.ts';
 
 type GraderThread = {
   /** Resolves when the thread takes jobs. */
@@ -61,10 +60,13 @@ export function graderThread(): GraderThread {
 
 async function answerJobs(port: MessagePort): Promise<void> {
   if (workerData.isBuilt) serveBuiltCourse();
+  // Only the thread needs these.
+  const { readInPlace } = await import('./grading.ts');
+  const { warmUpGrader } = await import('#lib/node/course/practice/grader.ts');
   port.on('message', async (job: GraderJob) => port.postMessage((await Promise.allSettled([readInPlace(job)]))[0]));
   port.postMessage('ready');
   await warmUpGrader();
   flushCompileCache();
 }
 
-if (parentPort && workerData?.role === role) await answerJobs(parentPort);
+if (parentPort && workerData?.role === role) void answerJobs(parentPort);

@@ -2,40 +2,22 @@
 // site runs it in a thread (grader-thread.ts). In development it runs in place, so that an edit takes effect at once.
 import 'server-only';
 import { checkReply, hearAnswer } from '#lib/node/course/practice/grader.ts';
-import { perProcess } from '#lib/node/per-process.ts';
 import type { Interview } from '#lib/practice/interview/interview.ts';
 import { nothingHeard } from '#lib/practice/interview/moves.ts';
 import type { ValidatedReply } from '#lib/practice/model/validate.ts';
 import type { Hearing } from '#lib/practice/rubric.ts';
-
-/** `replyTo` is the point or mistake whose “what if” the text answers. */
-export type AnswerToRead = {
-  readonly questionId: string;
-  readonly text: string;
-  readonly replyTo?: string | undefined;
-};
-type ReplyToRead = { readonly questionId: string; readonly interview: Interview; readonly reply: string };
-
-export type GraderJob = AnswerToRead | ReplyToRead;
-export type GraderResult = Hearing | ValidatedReply;
-export type AnswerReader = (job: GraderJob) => Promise<GraderResult>;
+import { type AnswerReader, type AnswerToRead, chosenReader } from './grader-jobs.ts';
 
 export const readInPlace: AnswerReader = async (job) =>
   'reply' in job
     ? checkReply(job.questionId, job.interview, job.reply)
     : hearAnswer(job.questionId, job.text, job.replyTo);
 
-const slot = perProcess<{ read?: AnswerReader }>('grading', () => ({}));
-
-export function setReader(read: AnswerReader): void {
-  slot.read = read;
-}
-
 /**
  * The result is stored with the attempt, so no text is read twice. Never call this inside `transact`: on SQLite, all
  * other saves would wait for it.
  */
-const read: AnswerReader = (job) => (slot.read ?? readInPlace)(job);
+const read: AnswerReader = (job) => (chosenReader() ?? readInPlace)(job);
 
 export const readAnswer = ({ questionId, text, replyTo }: AnswerToRead): Promise<Hearing> =>
   read({ questionId, text, replyTo }) as Promise<Hearing>;

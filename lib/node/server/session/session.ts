@@ -29,12 +29,16 @@ export function isSignatureOf(text: string, signature: string): boolean {
   return given.length === expected.length && timingSafeEqual(given, expected);
 }
 
+/** Each request needs the names several times. */
+const siteIds = makeMemo<string>(2);
+const siteId = (): string => siteIds(env().NEXTAUTH_SECRET, () => signatureOf('cookie names').slice(0, 8));
+
 /**
  * A browser sends a host's cookies to all its ports, so each site has names of its own. They come from the session key,
  * which the processes of a site share and which a backup holds.
  */
 export const cookieName = (purpose: string, securePrefix = '__Secure-'): string =>
-  `${isSecure() ? securePrefix : ''}fencepost-${signatureOf('cookie names').slice(0, 8)}.${purpose}`;
+  `${isSecure() ? securePrefix : ''}fencepost-${siteId()}.${purpose}`;
 
 export const cookieOptions = () => ({ httpOnly: true, sameSite: 'lax', secure: isSecure(), path: '/' }) as const;
 
