@@ -45,10 +45,23 @@ const sharing = {
   experimental: { viteModuleRunner: false, nodeLoader: false },
 };
 
+/** These prove rules in long histories. Each of their queries runs on PostgreSQL in another test. */
+const onlySqlite = [
+  'cards/review/counts',
+  'cards/review/round',
+  'cards/review/study',
+  'merge/move',
+  'plan/learner/promise',
+  'plan/tonight',
+  'practice/mock-choice',
+  'progress/last-morning',
+  'progress/spoken',
+].map((name) => `lib/node/server/${name}.test.ts`);
+
 /** The store is tested through the code that uses it. Those tests run again on PostgreSQL. */
 const usingStore = sources
   .filter((file) => /^(lib\/node\/(server|store)|app)\/.*\.test\.ts$/.test(file) && !file.includes('/sqlite/'))
-  .filter((file) => /openSite\(|export\.fixture/.test(read(file)));
+  .filter((file) => /openSite\(|export\.fixture/.test(read(file)) && !onlySqlite.includes(file));
 const onlyPostgres = 'lib/node/store/postgres/*.test.ts';
 const postgres = { env: { TEST_DATABASE: 'postgres' }, globalSetup: 'e2e/suite/start-postgres.mjs' };
 const onPostgres = [
