@@ -8,11 +8,14 @@ import { coreOf, pathChapters } from '#lib/node/course/path.ts';
 import { cardsIn, cardsReadIn, keysReadIn, lessonsIn } from '#lib/plan/types.ts';
 import { dayMs } from '#lib/time.ts';
 import { openSite } from '../../fresh-site.fixture.ts';
+import { liveByRules } from './any-plan.fixture.ts';
 import { followPlan, type Lived, live, liveEvening, signedIn } from './life.fixture.ts';
 import { faultsOf, promiseLives, stepsOf } from './promise.fixture.ts';
 import { firstAnswers, namesIn } from './step-lists.fixture.ts';
 
-const [sample] = await fc.sample(fc.shuffledSubarray([...promiseLives()], { minLength: 10, maxLength: 10 }), {
+// The rules of any plan check the promise in every other life, and none of those begins with the placement test.
+const placed = promiseLives().filter(({ isPlaced, days }) => isPlaced && days <= 14);
+const [sample] = await fc.sample(fc.shuffledSubarray(placed, { minLength: 5, maxLength: 5 }), {
   seed: 104,
   numRuns: 1,
 });
@@ -31,7 +34,7 @@ test.each([
 describe('the default week', () => {
   let lived: Lived;
   beforeAll(async () => {
-    lived = await live({ days: 7, minutes: 25, level: 'senior' });
+    lived = await liveByRules({ days: 7, minutes: 25, level: 'senior' });
   });
 
   test('teaches every core, and asks each main question once in full', () => {

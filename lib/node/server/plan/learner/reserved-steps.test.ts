@@ -8,6 +8,7 @@ import { coreOf, dealtOf } from '#lib/node/course/path.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
 import { planFor } from '#lib/plan/planner/plan.ts';
 import { keysReadIn, lessonsIn } from '#lib/plan/types.ts';
+import { liveByRules } from './any-plan.fixture.ts';
 import { live } from './life.fixture.ts';
 import { stepsOf } from './promise.fixture.ts';
 
@@ -25,7 +26,7 @@ function shortenedIn(steps): readonly string[] {
 
 /** Checks what every such plan must keep, and that its last evening names what it has cut. Returns its steps. */
 async function expectReserved(life, questions = reservedQuestions) {
-  const lived = await live(life);
+  const lived = await liveByRules(life);
   const steps = stepsOf(lived);
   const name = JSON.stringify(life);
   expect(keysReadIn(steps), name).toEqual(expect.arrayContaining(mainLessons.flatMap(coreOf)));
@@ -44,12 +45,6 @@ async function expectReserved(life, questions = reservedQuestions) {
 }
 
 describe('14 evenings of 25 minutes keep every core, four returns, the template, the wizard and the mock', () => {
-  test.each(depths)('with none missed at %s level, and also every chapter whole and nine returns', async (level) => {
-    const steps = await expectReserved({ ...fortnight, level, seed: 2 });
-    expect(shortenedIn(steps)).toEqual([]);
-    expect(returnsIn(steps).length).toBeGreaterThanOrEqual(9);
-  });
-
   // Each life has its own seed, and the levels take turns.
   test.each([0, 2, 4, 7, 9, 11])('without evening %i, and also every chapter whole', async (at) => {
     const steps = await expectReserved({ ...fortnight, level: depths[at % 3], missed: [at], seed: at + 1 });

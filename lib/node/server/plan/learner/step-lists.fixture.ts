@@ -4,10 +4,15 @@ import { isQuestionId } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
 import { isDue, isNew } from '#lib/cards/schedule/queue.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { attributes } from '#lib/node/course/mdx/mdx.ts';
 import { isDealt } from '#lib/node/course/mdx/minutes.ts';
+import { screensOf } from '#lib/node/course/mdx/screens.ts';
 import { coreOf, passageAt } from '#lib/node/course/path.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
+import { questionById as quizById } from '#lib/node/course/quiz/bank.ts';
 import { keysReadIn } from '#lib/plan/types.ts';
+import type { StepWithEarlier } from '#lib/quiz/earlier-question.ts';
+import type { Quiz } from '#lib/quiz/quiz.ts';
 
 export const exercisesIn = (steps) => steps.flatMap((step) => (step.kind === 'exercise' ? step.exercise : []));
 export const firstAnswers = (steps) => steps.filter((step) => step.kind === 'answer' && !step.isRehearsal);
@@ -38,3 +43,12 @@ export const dueIn = ({ cards, today }) =>
 export const keyToRead = (address) => passageAt(address).key;
 export const keysOfPoints = (question, upTo) =>
   questionById(question).points.flatMap(({ level, section }) => (isBeyond(level, upTo) ? [] : keyToRead(section)));
+
+/** The questions on the screens of a step. */
+export function questionsShownIn({ kind, id, passages = [], earlier }: StepWithEarlier): readonly Quiz[] {
+  if (kind !== 'lesson') return [];
+  return screensOf(lessonBySlug(id).tree)
+    .flatMap(({ passage, nodes }) => (passages.includes(passage) ? nodes : []))
+    .flatMap((node) => (node.name === 'Quiz' ? quizById(attributes(node).id).quiz : []))
+    .map((quiz) => (earlier?.replaces === quiz.id ? earlier.quiz : quiz));
+}

@@ -5,14 +5,17 @@ import { describe, expect, test } from 'vitest';
 import { chapters, essentialChapters, reservedQuestions, standaloneChapters } from '#content/path.ts';
 import { detours } from '#content/sitting.ts';
 import { depths } from '#lib/cards/card.ts';
+import { isBeyond } from '#lib/cards/depth.ts';
 import { addDays } from '#lib/day.ts';
 import { coreOf, lessonsOfPath, pathExtras } from '#lib/node/course/path.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
+import { hasCodeOrClaim } from '#lib/node/course/quiz/preferred.ts';
 import { afterSteps } from '#lib/plan/adjusted.ts';
 import { isSaved, minutesToSave } from '#lib/plan/planner/cuts.ts';
 import { planFor } from '#lib/plan/planner/plan.ts';
 import { minutesOffered } from '#lib/plan/settings.ts';
 import { cardsReadIn, keysReadIn, noCuts } from '#lib/plan/types.ts';
+import { liveByRules } from './any-plan.fixture.ts';
 import { live, newcomersProgress } from './life.fixture.ts';
 import { stepsOf } from './promise.fixture.ts';
 import {
@@ -25,11 +28,20 @@ import {
   firstAnswers,
   keysOfPoints,
   namesIn,
+  questionsShownIn,
   rehearsalsIn,
 } from './step-lists.fixture.ts';
 
+function expectVendorsLast(steps): void {
+  const vendors = ['kubernetes-lease', 'redis-client', 'zookeeper', 'etcd', 'other-services'];
+  const first = steps.findIndex(({ slug }) => vendors.includes(slug));
+  const before = namesIn(first < 0 ? steps : steps.slice(0, first));
+  expect(before).toEqual(expect.arrayContaining(['isolation', 'in-process', 'consensus', 'queues', 'caches']));
+  expect(steps.find(({ slug }) => slug === 'in-process').passages).not.toContain('check-yourself');
+}
+
 describe.each(depths)('14 evenings of 25 minutes at %s level', async (level) => {
-  const lived = await live({ days: 14, minutes: 25, level });
+  const lived = await liveByRules({ days: 14, minutes: 25, level });
   const evenings = lived.evenings.map(({ plan }) => plan.tonight);
 
   test('have due cards, one whole chapter and its question in full on each of the first twelve, as foreseen', () => {
@@ -52,6 +64,24 @@ describe.each(depths)('14 evenings of 25 minutes at %s level', async (level) => 
         );
   });
 
+  test('have nine returns, the template and the wizard, and cut no chapter', () => {
+    expect(new Set(namesIn(rehearsalsIn(stepsOf(lived)))).size).toBeGreaterThanOrEqual(9);
+    expect(namesIn(rehearsalsIn(stepsOf(lived)))).toEqual(expect.arrayContaining([...reservedQuestions]));
+    expect(lived.evenings.at(-1).plan.leftOut).toMatchObject({ lessons: [], shortened: [], practice: [] });
+  });
+
+  test('show code or a claim in a third of the questions, and none that is too hard or repeated', () => {
+    const shown = lived.evenings.flatMap((evening) => evening.shown).flatMap(questionsShownIn);
+    const ids = shown.map(({ id }) => id);
+    expect(shown.length).toBeGreaterThanOrEqual(36);
+    expect(shown.filter(hasCodeOrClaim).length / shown.length).toBeGreaterThanOrEqual(1 / 3);
+    expect(shown.filter(({ code }) => code).length).toBeGreaterThanOrEqual(5);
+    expect(shown.filter(({ depth }) => isBeyond(depth, level))).toEqual([]);
+    expect(ids).toEqual([...new Set(ids)]);
+    // The page colours the code of its own questions, and the server that of an earlier one.
+    expect(shown.filter(({ core, code }) => !core && code && !code.tokens)).toEqual([]);
+  });
+
   test('practise on the thirteenth, and have their only mock on the last', () => {
     expect(evenings[12].map(({ kind }) => kind).join(' ')).toMatch(/^cards( answer){3,}/);
     expect(evenings.flatMap((steps, at) => (namesIn(steps).includes('mock') ? at : []))).toEqual([13]);
@@ -62,7 +92,7 @@ describe.each(depths)('14 evenings of 25 minutes at %s level', async (level) => 
 describe.each(minutesOffered.map((minutes, at) => ({ minutes, level: depths[at % 3] })))(
   '14 evenings of $minutes minutes at $level level',
   async (settings) => {
-    const lived = await live({ ...settings, days: 14 });
+    const lived = await liveByRules({ ...settings, days: 14 });
     const steps = stepsOf(lived);
 
     test('teach every core, and from 25 minutes on every chapter whole', () => {
@@ -104,8 +134,8 @@ describe.each(minutesOffered.map((minutes, at) => ({ minutes, level: depths[at %
     });
 
     if (settings.minutes >= 40)
-      test('have reference lessons and two exercises, and with an hour several chapters in an evening', () => {
-        expect(namesIn(steps)).toContain('isolation');
+      test('have reference lessons with vendors last and two exercises, and with an hour several chapters in an evening', () => {
+        expectVendorsLast(steps);
         expect(exercisesIn(steps).length).toBeGreaterThanOrEqual(2);
         if (settings.minutes === 60) expect(namesIn(lived.evenings[0].plan.tonight)).toContain('fencing');
       });
@@ -128,6 +158,7 @@ test.each([
     expect(offer.saves).toBe('chapters');
     for (let fewer = minutes; fewer < offer.minutes; fewer += 1)
       expect(planWith(fewer).leftOut, `${fewer}`).not.toSatisfy(isSaved.chapters);
+    // With no minute to spare, a promised return comes before the last of many mistakes, which the rules forbid.
     const lived = await live({ days, minutes: offer.minutes, level: 'senior', seed: days });
     for (const { at, plan } of lived.evenings) expect(plan.leftOut, `${at}`).toSatisfy(isSaved.returns);
     expect(keysReadIn(stepsOf(lived))).toEqual(expect.arrayContaining(allDealt));
@@ -143,13 +174,13 @@ test.each([
   [7, 15, 3],
   [4, 25, 3],
 ])('%i evenings of %i minutes ask %i questions or more, the main ones first', async (days, minutes, count) => {
-  const asked = namesIn(firstAnswers(stepsOf(await live({ days, minutes, level: 'senior' }))));
+  const asked = namesIn(firstAnswers(stepsOf(await liveByRules({ days, minutes, level: 'senior' }))));
   expect(asked.length).toBeGreaterThanOrEqual(count);
   expect(asked).toEqual(expect.arrayContaining(reservedQuestions.slice(0, count)));
 });
 
 test('evenings of 15 minutes stop at the break, and go on with the rest and the answer', async () => {
-  const { evenings } = await live({ days: 26, minutes: 15, level: 'senior' });
+  const { evenings } = await liveByRules({ days: 26, minutes: 15, level: 'senior' });
   const taught = evenings.map(({ plan }) => courseIn(plan.tonight));
   expect(taught.slice(0, chapters.length + chapterQuestions.length)).toMatchObject(
     chapters.flatMap(({ lesson: slug, question }) =>
@@ -167,7 +198,7 @@ test.each([
 ])(
   'two missed evenings of twelve, %i and %i, cost at most the last two cores, and nine in ten cards of the others are recalled',
   async (one, two) => {
-    const lived = await live({ days: 12, minutes: 25, level: 'senior', missed: [one, two] });
+    const lived = await liveByRules({ days: 12, minutes: 25, level: 'senior', missed: [one, two] });
     const lost = lived.evenings.at(-1).plan.leftOut.lessons;
     const taught = lived.progressAtFirst.chapters.filter(({ lesson }) => !lost.includes(lesson));
     const cards = taught.flatMap(({ passages }) => passages.flatMap(({ isCore, cards }) => (isCore ? cards : [])));
@@ -181,7 +212,7 @@ test.each([
 test.each([2, 3, 4, 7, 11, 14].flatMap((days) => [15, 25].map((minutes) => [days, minutes])))(
   '%i evenings of %i minutes have the essential cores, and an answer as soon as there is room',
   async (days, minutes) => {
-    const lived = await live({ days, minutes, level: 'senior' });
+    const lived = await liveByRules({ days, minutes, level: 'senior' });
     expect(keysReadIn(stepsOf(lived))).toEqual(expect.arrayContaining(essentialChapters.flatMap(coreOf)));
     if (minutes === 15 && days < 3) return;
     expect(namesIn(lived.evenings[0].plan.tonight)).toContain('booking');
@@ -191,7 +222,7 @@ test.each([2, 3, 4, 7, 11, 14].flatMap((days) => [15, 25].map((minutes) => [days
 test.each([[[]], [[1]], [[2]]])(
   '3 evenings of 15 minutes begin with the essential cores, with %j missed',
   async (missed) => {
-    const lived = await live({ days: 3, minutes: 15, level: 'senior', missed });
+    const lived = await liveByRules({ days: 3, minutes: 15, level: 'senior', missed });
     // The morning makes up for a missed evening, without the detours.
     const isMain = (key) => allCores.includes(key) && !detours.includes(key);
     const essential = essentialChapters.flatMap(coreOf).filter(isMain);
@@ -201,31 +232,21 @@ test.each([[[]], [[1]], [[2]]])(
 );
 
 test('8 evenings of 25 minutes never have three chapters without an answer', async () => {
-  for (const { plan } of (await live({ days: 8, minutes: 25, level: 'senior' })).evenings) {
+  for (const { plan } of (await liveByRules({ days: 8, minutes: 25, level: 'senior' })).evenings) {
     const begun = plan.tonight.filter(({ passages }) => passages?.includes('intro'));
     if (firstAnswers(plan.tonight).length === 0) expect(begun.length).toBeLessThanOrEqual(2);
   }
 });
 
 test.each([7, 12])('%i evenings of 25 minutes have every core, those of the standalone chapters too', async (days) => {
-  const lived = await live({ days, minutes: 25, level: 'senior' });
+  const lived = await liveByRules({ days, minutes: 25, level: 'senior' });
   expect(keysReadIn(stepsOf(lived))).toEqual(
     expect.arrayContaining([...allCores, ...standaloneChapters.flatMap(coreOf)]),
   );
 });
 
-test.each([
-  [21, 25],
-  [14, 40],
-  [45, 15],
-  [14, 60],
-])('%i evenings of %i minutes deal what is asked most before any vendor', async (days, minutes) => {
-  const vendors = ['kubernetes-lease', 'redis-client', 'zookeeper', 'etcd', 'other-services'];
-  const steps = stepsOf(await live({ days, minutes, level: 'senior' }));
-  const first = steps.findIndex(({ slug }) => vendors.includes(slug));
-  const before = namesIn(first < 0 ? steps : steps.slice(0, first));
-  expect(before).toEqual(expect.arrayContaining(['isolation', 'in-process', 'consensus', 'queues', 'caches']));
-  expect(steps.find(({ slug }) => slug === 'in-process').passages).not.toContain('check-yourself');
+test('45 evenings of 15 minutes deal what is asked most before any vendor', async () => {
+  expectVendorsLast(stepsOf(await liveByRules({ days: 45, minutes: 15, level: 'senior' })));
 });
 
 describe.each(depths.map((level, at) => ({ level, seed: at + 1 })))(
@@ -233,15 +254,16 @@ describe.each(depths.map((level, at) => ({ level, seed: at + 1 })))(
   (life) => {
     const unaskedIn = (steps) => allQuestions().filter(({ id }) => !namesIn(firstAnswers(steps)).includes(id));
 
-    test('21 evenings of 25 minutes have all questions but five, exercises and two mocks', async () => {
-      const steps = stepsOf(await live({ ...life, days: 21, minutes: 25 }));
+    test('21 evenings of 25 minutes have all questions but five, exercises and two mocks, and vendors last', async () => {
+      const steps = stepsOf(await liveByRules({ ...life, days: 21, minutes: 25 }));
       expect(unaskedIn(steps).length).toBeLessThanOrEqual(5);
       expect(exercisesIn(steps).length).toBeGreaterThanOrEqual(2);
       expect(steps.filter(({ kind }) => kind === 'mock')).toHaveLength(2);
+      expectVendorsLast(steps);
     });
 
     test('28 evenings have all questions', async () => {
-      expect(unaskedIn(stepsOf(await live({ ...life, days: 28, minutes: 25 })))).toEqual([]);
+      expect(unaskedIn(stepsOf(await liveByRules({ ...life, days: 28, minutes: 25 })))).toEqual([]);
     });
   },
 );
@@ -249,7 +271,7 @@ describe.each(depths.map((level, at) => ({ level, seed: at + 1 })))(
 test.each(['mid', 'staff'])(
   '45 evenings of 25 minutes deal every lesson of the path, with its cards, at %s level',
   async (level) => {
-    const lived = await live({ days: 45, minutes: 25, level });
+    const lived = await liveByRules({ days: 45, minutes: 25, level });
     const steps = stepsOf(lived);
     expect(namesIn(steps)).toEqual(expect.arrayContaining([...lessonsOfPath()]));
     const sections = pathExtras().flatMap(({ lesson, passages = [] }) =>
