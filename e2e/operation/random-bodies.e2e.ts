@@ -50,27 +50,31 @@ test('random bodies get no 500 and no foreign data, and write nothing', async ()
     const { token } = await storeLearner(site.file, {});
     const before = rowsIn(site.file);
     type Send = (one: BodyInit, headers: Record<string, string>) => Promise<Response>;
+    type Target = [name: string, send: Send, numRuns: number];
     const targets = [
-      ...serverActions().map((action): [string, Send] => [
-        action.name,
-        (one, headers) => callAction(site.address, action, one, headers),
-      ]),
+      // Next decodes the bodies of all actions alike, and app/actions.test.ts gives each one random values.
+      ...serverActions().map(
+        (action): Target => [action.name, (one, headers) => callAction(site.address, action, one, headers), 12],
+      ),
       // An import starts a process for each file, and lib/node/anki has its own fuzzing.
-      ...postRoutes.map((route): [string, Send] => [
-        route,
-        (one, headers) =>
-          fetch(`${site.address}/api/${route}${route === 'import' ? '?unknown' : ''}`, {
-            method: 'POST',
-            body: one,
-            headers,
-            redirect: 'manual',
-          }),
-      ]),
+      ...postRoutes.map(
+        (route): Target => [
+          route,
+          (one, headers) =>
+            fetch(`${site.address}/api/${route}${route === 'import' ? '?unknown' : ''}`, {
+              method: 'POST',
+              body: one,
+              headers,
+              redirect: 'manual',
+            }),
+          60,
+        ],
+      ),
     ];
     expect(targets.length).toBeGreaterThan(20);
     const faults: string[] = [];
-    const sendAll = async ([name, send]: [string, Send], seed: number) => {
-      for (const [at, one] of (await fc.sample(body, { seed, numRuns: 60 })).entries()) {
+    const sendAll = async ([name, send, numRuns]: Target, seed: number) => {
+      for (const [at, one] of (await fc.sample(body, { seed, numRuns })).entries()) {
         const response = await send(one, at % 2 ? { cookie: `${sessionCookie}=${token}` } : {});
         const isLeak = (await response.text()).includes(secret);
         if (response.status >= 500 || isLeak) faults.push(`${name} answers ${response.status} to ${one}`);

@@ -16,9 +16,7 @@ import { grade, newFolder, postRoutes, rowsIn } from './client.ts';
 
 const setUps = [
   { name: 'an nginx that hides the host', host, more: '', needsScripts: true },
-  { name: 'a proxy that drops the port', host, more: 'proxy_set_header Host $host;', needsScripts: true },
   { name: 'the manual’s nginx', host },
-  { name: 'a proxy that sends X-Forwarded-Host', host, more: 'proxy_set_header X-Forwarded-Host $http_host;' },
   { name: 'a tunnel to another port of localhost', host: 'localhost' },
   { name: 'a proxy on localhost that hides the host', host: 'localhost', more: '' },
 ].map((setUp) => ({ ...setUp, port: 0 }));
@@ -233,7 +231,7 @@ test('with an https setting, a page on plain HTTP keeps its work and names that 
   browser,
 }) => {
   const secure = `https://${host}:${tlsPort}`;
-  const baseURL = `http://${host}:${setUps[2].port}`;
+  const baseURL = `http://${host}:${setUps[1].port}`;
   await restart(secure);
   const before = rowsIn(site.file);
   const plain = await browser.newPage({ baseURL, javaScriptEnabled: false });

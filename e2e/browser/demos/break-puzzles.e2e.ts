@@ -29,7 +29,8 @@ async function open(page: Page, id: string): Promise<void> {
 }
 
 async function choose(page: Page, ...labels: readonly string[]): Promise<void> {
-  for (const label of labels) await byKeyboard(page, choice(page, label));
+  // The first test reaches the choices with the Tab key.
+  for (const label of labels) await choice(page, label).press('Enter');
 }
 
 const pausedHolder = ['A takes the lock', 'A reads the total', 'Freeze A', 'Let the rest play out'];

@@ -2,7 +2,6 @@
 import { expect } from '@playwright/test';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { lessonBar } from '../../support/lesson-page.ts';
-import { readyOffline, test as withNetwork } from '../../support/network.ts';
 import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
@@ -195,15 +194,6 @@ test('in an evening, a figure shares a screen with its lead-in, and its keys do 
 
   await lessonBar(page).getByRole('button', { name: 'Continue' }).click();
   await expect(figure).toBeHidden();
-});
-
-withNetwork('a figure that was never seen works offline', async ({ page, network }) => {
-  await page.goto('/lessons');
-  await readyOffline(page);
-  network.cut();
-  const { sentence, slider } = await open(page, 'ttl', 'common-mistakes');
-  await slider('TTL').press('End');
-  await expect(sentence).toHaveText(/120.s is too long/);
 });
 
 test('a shared run of the demo that a figure has replaced opens on the demo’s own page', async ({ page }) => {

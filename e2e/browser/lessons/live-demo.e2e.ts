@@ -225,7 +225,7 @@ test('an answer is checked if it is given while only the demo’s script is miss
 });
 
 // content/live has a test that searches every demo, and operation/next.e2e.ts shows that all their scripts are stored.
-withNetwork('offline, the search breaks a demo, and the five locks take a press', async ({ page, network }) => {
+withNetwork('offline, the search breaks a demo, and the five locks and a figure answer', async ({ page, network }) => {
   withNetwork.setTimeout(180_000);
   await page.goto('/lessons');
   await readyOffline(page);
@@ -238,4 +238,12 @@ withNetwork('offline, the search breaks a demo, and the five locks take a press'
   const { button } = await openDemo(page, 'trade-offs');
   await button('Kill a server').click();
   await expect(button('Kill a server')).toHaveAttribute('aria-pressed', 'true');
+
+  await page.goto('/lessons/common-mistakes');
+  const figure = page.locator('[data-figure=ttl]');
+  // The stored picture may be replaced meanwhile.
+  await expect(() => figure.evaluate((one) => one.scrollIntoView({ block: 'center' }))).toPass();
+  await expect(figure.locator('input:enabled').first()).toBeAttached();
+  await figure.getByRole('slider', { name: 'TTL' }).press('End');
+  await expect(figure.locator('[aria-live=polite]')).toHaveText(/120.s is too long/);
 });

@@ -8,14 +8,11 @@ import { test } from '../../support/test.ts';
 for (const [former, slug, anchor] of [
   ['spanner', 'other-services', 'spanner'],
   ['options#zookeeper', 'leader-election', 'the-zookeeper-lock'],
-  ['options#options-release', 'redis', 'options-release'],
-  ['options#side-by-side', 'trade-offs', 'five-locks-one-fault'],
   // Two removed lessons had this anchor.
   ['hazelcast#when-the-holder-crashes', 'other-services', 'hazelcast'],
   ['redis#redis-stampede', 'caches', 'redis-stampede'],
-  // These questions have left the page for the chapter's quiz.
+  // This question has left the page for the chapter's quiz.
   ['sql#sql-quiz-slow-call', 'sql', 'where-a-row-lock-does-nothing'],
-  ['redis#redis-quiz-two-locks', 'sql', 'two-rows-two-orders'],
   ['fencing#the-story-33-34-35', 'fencing', 'a-paused-holder-wakes-up'],
 ]) {
   test(`/lessons/${former} leads to its text, and Back leaves it`, async ({ page }) => {

@@ -6,6 +6,8 @@ const unset = 'http://localhost:3000';
 const own = { origin: 'http://study.test', host: '127.0.0.1:3000' };
 const secure = { origin: 'https://study.test', host: 'study.test', 'sec-fetch-site': 'same-origin' };
 const port80 = { origin: 'http://study.test', host: 'study.test' };
+const port8080 = 'http://study.test:8080';
+const portDropped = { origin: port8080, host: 'study.test' };
 const local = { origin: 'http://127.0.0.1:3000', host: '127.0.0.1:3000' };
 const proxied = { 'x-forwarded-for': '192.0.2.7' };
 
@@ -13,6 +15,8 @@ test.each([
   [unset, { host: 'study.test' }],
   [unset, { ...own, host: 'Study.test:80' }],
   [unset, { ...own, 'x-forwarded-host': 'study.test, inner.test' }],
+  [unset, { ...own, origin: port8080, 'x-forwarded-host': 'study.test:8080' }],
+  [unset, { ...portDropped, 'fencepost-origin': port8080 }],
   [unset, { origin: 'http://[::1]:8080', host: '[::1]:8080' }],
   ['http://study.test', own],
   ['https://locks.example', secure],
@@ -33,6 +37,8 @@ test.each([
 
 test.each([
   [unset, own],
+  [unset, portDropped],
+  [unset, { ...own, origin: 'http://study.test:9090', 'x-forwarded-host': 'study.test:8080' }],
   [unset, { ...own, host: 'study.test:8080' }],
   [unset, { ...own, 'fencepost-origin': 'http://other.test' }],
   [unset, { ...own, 'fencepost-origin': own.origin, 'sec-fetch-site': 'same-site' }],
