@@ -60,6 +60,8 @@ test.describe('without scripts', () => {
 });
 
 test('each figure fits a phone in both themes, and nothing moves when its engine arrives', async ({ page }) => {
+  // Seven pages, each with axe in two themes.
+  test.slow();
   const errors = collectErrors(page);
   await page.setViewportSize(phone);
   for (const [id, slug, opening] of figures) {
