@@ -49,10 +49,8 @@ const sharing = {
 const onlySqlite = [
   'cards/review/counts',
   'cards/review/round',
-  'cards/review/study',
   'merge/move',
   'plan/learner/promise',
-  'plan/tonight',
   'practice/mock-choice',
   'progress/last-morning',
   'progress/spoken',

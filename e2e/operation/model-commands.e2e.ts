@@ -48,13 +48,18 @@ test('check-model goes on over three days of 20 requests, and keeps the flaw tha
   expect([prompts.length, new Set(prompts).size]).toEqual([58, 58]);
 });
 
-test('a model that praises everything fails after five answers', async () => {
+test('a model that praises everything fails after five answers, and then needs the whole check', async () => {
+  test.slow();
   fake.reply = replyFor;
   expect(await runFencepost(['check-model'], env)).toMatchObject({
     status: 1,
     stdout: expect.stringContaining('Failed.'),
   });
   expect(fake.requests).toHaveLength(5);
+  fake.reset();
+  fake.reply = byLabel;
+  expect(await runFencepost(['check-model'], env)).toMatchObject({ status: 0 });
+  expect(fake.requests).toHaveLength(57);
 });
 
 test('a model that writes prose fails after five answers', async () => {

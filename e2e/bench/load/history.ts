@@ -20,7 +20,7 @@ const visits = 12;
 /** By address. */
 export type PageTimes = Readonly<Record<string, number>>;
 
-/** Returns their session's token. They have read four chapters, and have not begun tonight's evening. */
+/** They have read four chapters, and have not begun tonight's evening. */
 async function storeHistory(file: string, now: number): Promise<StoredLearner> {
   const tables = learnersAt(now, history.reviews)['plan with a date']!;
   const quizzes = allLessons().flatMap((lesson) => lesson.quizzes.filter(({ kind }) => kind === 'single'));

@@ -1,16 +1,17 @@
 // Lays out the pictures of lessons, demos, puzzles and stored runs in a browser, and measures what it has drawn.
-// lib/demo/text/replay-layout.test.ts lays out every broken run of the matrix and of the puzzles, at every step.
 
 import { expect, type Page } from '@playwright/test';
 import { histories } from '#content/histories.ts';
 import { breakPuzzles } from '#content/puzzles/index.ts';
 import { asToldOnItsPage } from '#content/scenarios/catalogue/page-scenes.ts';
 import { scenarios } from '#content/scenarios/index.ts';
+import { questions } from '#lib/demo/matrix-cell.ts';
 import { isCrowd } from '#lib/demo/story.ts';
 import { wholeStoryOf } from '#lib/demo/text/replay.fixture.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile } from '#lib/lock/index.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
+import { rowsFor } from '#lib/node/course/matrix/answers.ts';
 import { unlabelledIn } from '#lib/story/story.fixture.ts';
 import { test } from '../../support/test.ts';
 
@@ -125,4 +126,13 @@ test('so is the picture with which each puzzle opens', async ({ page }) => {
 test('so is the picture of a history', async ({ page }) => {
   for (const { id } of histories.slice(0, 8))
     await expectWhole(page, `/quiz/history?q=${id}&seed=2`, '[data-story]', 1);
+});
+
+// lib/demo/text/replay-layout.test.ts lays out every broken run of the matrix and of the puzzles, at every step.
+test('so is a broken run of each lock in the matrix, for each property', async ({ page }) => {
+  test.slow();
+  for (const [at, { off, on }] of questions.flatMap(({ id }) => rowsFor(id)).entries()) {
+    const broken = [...off, ...on].filter(({ kind }) => kind === 'broken');
+    if (broken.length > 0) await expectWhole(page, broken[at % broken.length].href, '[data-story]', 1);
+  }
 });

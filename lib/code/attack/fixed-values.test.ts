@@ -20,23 +20,20 @@ export async function withLock(name, fn) {
 }`;
 const headlineOf = (parts) => firstVerdictOf(lock(parts)).headline;
 
-/** Without the search, which is the same for locks that differ only in their key. */
-function limitsOf(parts) {
+/** Without the search, which cannot close such a gap. */
+function gapOf(parts) {
   const { sandbox } = openLock(interpreter, filesOf(lock(parts)));
   try {
-    const { gaps, shared } = fixedValueLimits(programWithOwnTtl(sandbox, realTtl));
-    return { gap: gaps[0] && `line ${gaps[0].line} ${gaps[0].words}`, shared };
+    const [gap] = fixedValueLimits(programWithOwnTtl(sandbox, realTtl)).gaps;
+    return `line ${gap?.line} ${gap?.words}`;
   } finally {
     sandbox.close();
   }
 }
 
-test('the headline names a key that depends on the machine, and a setting that all processes must share', () => {
+test('the headline names a key that depends on the machine', () => {
   expect(headlineOf({ key: 'os.hostname() + name' })).toContain(
     'Partly checked: line 4 uses a key that depends on os.hostname(), which',
-  );
-  expect(headlineOf({ key: 'process.env.APP + name', owner: 'os.hostname()' })).toBe(
-    'No bug found (if APP is the same in all processes)',
   );
 });
 
@@ -90,7 +87,7 @@ describe('a key is partly checked if it depends on', () => {
     ['the time zone', 'new Date(0).getTimezoneOffset()'],
     ['a random number', '(Math.random() < 0.995)'],
   ])('%s, as in %s', (name, key, head = '') => {
-    expect(limitsOf({ head, key: `${key} + name` }).gap).toContain(`line 4 uses a key that depends on ${name}, which`);
+    expect(gapOf({ head, key: `${key} + name` })).toContain(`line 4 uses a key that depends on ${name}, which`);
   });
 });
 
@@ -114,7 +111,9 @@ describe('a prefix from a setting is a condition', () => {
     ['nconf.get(redis:prefix)', "nconf.get('redis:prefix')", "import nconf from 'nconf';"],
     ['env.get(LOCK_PREFIX)', "env.get('LOCK_PREFIX').default('a').asString()", "import env from 'env-var';"],
   ])('%s, as in %s', (name, key, head = '') => {
-    expect(limitsOf({ head, key: `${key} + name`, owner: 'os.hostname()' })).toEqual({ shared: [name] });
+    expect(headlineOf({ head, key: `${key} + name`, owner: 'os.hostname()' })).toBe(
+      `No bug found (if ${name} is the same in all processes)`,
+    );
   });
 
   const imports = "import config from '../config'; import { load, keyPrefix } from '@acme/util';";
@@ -125,9 +124,9 @@ describe('a prefix from a setting is a condition', () => {
     `const all = Object.freeze({ prefix: process.env.APP, owner: ${machine} });`,
     `const all = {}; all.prefix = config.prefix; all.owner = ${machine};`,
   ])('also beside an owner with the host name, as in %s', (head) => {
-    expect(limitsOf({ head: imports + head, key: 'all.prefix + name', owner: 'all.owner' })).toEqual({
-      shared: [expect.any(String)],
-    });
+    expect(headlineOf({ head: imports + head, key: 'all.prefix + name', owner: 'all.owner' })).toMatch(
+      /^No bug found \(if \S+ is the same/,
+    );
   });
 
   test.each([
@@ -146,7 +145,7 @@ describe('a prefix from a setting is a condition', () => {
     ['keyPrefix({ name, host: os.hostname() })'],
     ["config.get('prefix')", "config.set('prefix', os.hostname());"],
   ])('but not if the machine or the date may take its place, as in %s %s', (key, head = '') => {
-    expect(limitsOf({ head: imports + head, key: `${key} + name` }).gap).toContain('line 4 uses a key that depends on');
+    expect(gapOf({ head: imports + head, key: `${key} + name` })).toContain('line 4 uses a key that depends on');
   });
 
   test.each([

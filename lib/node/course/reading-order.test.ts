@@ -47,7 +47,7 @@ test.each([
   expect(namedTooEarlyIn(book)).toEqual([]);
 });
 
-// The planner's tests check the same in each of their lives, which have the other lengths.
+// `liveByRules` checks the same in the planner's tests, which have the other lengths and missed evenings.
 test.each([
   ...[15, 25, 45, ...sittingsOffered].map((minutes) => [1, minutes]),
   ...[2, 3, 4, 5, 7].map((days) => [days, 45]),

@@ -50,8 +50,11 @@ export function findMissing() {
   return missing?.[0];
 }
 
-/** Files that never run, packages that the lock file lists by themselves, and what the driver's step makes. */
-const notChecked = /\.(map|mdx?|d\.[cm]?ts)$|\/node_modules$|\/better-sqlite3\/build$/;
+/**
+ * Files that never run, packages that the lock file lists by themselves, and what the driver's step makes. Next's build
+ * looks for the declarations in `@types`.
+ */
+const notChecked = /\.(map|mdx?)$|\.d\.[cm]?ts(?<!\/@types\/.*)$|\/node_modules$|\/better-sqlite3\/build$/;
 
 const installStamp = () => openStamp('node_modules/.fencepost/install', ['package-lock.json']);
 

@@ -1,4 +1,4 @@
-// What holds for every plan. A life takes seconds, so each one that a test leads is held against all these rules.
+// What holds for every plan. A life takes seconds, so the lives of other tests are held against these rules too.
 import { expect } from 'vitest';
 import { essentialCards, quickRecallCards } from '#content/essential-cards.ts';
 import { chapters, essentialChapters, mainLessons, reservedQuestions } from '#content/path.ts';

@@ -8,7 +8,11 @@ import { isDue } from '#lib/cards/schedule/queue.ts';
 import { justClosedIn, rulesOfAnyPlan } from './any-plan.fixture.ts';
 import { live } from './life.fixture.ts';
 
-const lives = await fc.sample(
+const shortEvenings = [
+  { days: 3, minutes: 5, level: 'senior', missed: [1] },
+  { days: 11, minutes: 9, level: 'mid', missed: [] },
+];
+const drawn = await fc.sample(
   fc.record({
     days: fc.integer({ min: 2, max: 24 }),
     minutes: fc.integer({ min: 5, max: 90 }),
@@ -22,7 +26,7 @@ const lives = await fc.sample(
 
 describe('any plan', async () => {
   const lived = [];
-  for (const life of lives) lived.push({ life, ...(await live(life)) });
+  for (const life of [...shortEvenings, ...drawn]) lived.push({ life, ...(await live(life)) });
 
   for (const [rule, check] of Object.entries(rulesOfAnyPlan)) test(rule, () => check(lived));
 

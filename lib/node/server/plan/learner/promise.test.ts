@@ -13,7 +13,7 @@ import { followPlan, type Lived, live, liveEvening, signedIn } from './life.fixt
 import { faultsOf, promiseLives, stepsOf } from './promise.fixture.ts';
 import { firstAnswers, namesIn } from './step-lists.fixture.ts';
 
-// The rules of any plan check the promise in every other life, and none of those begins with the placement test.
+// `liveByRules` checks the promise too, but in no life that begins with the placement test.
 const placed = promiseLives().filter(({ isPlaced, days }) => isPlaced && days <= 14);
 const [sample] = await fc.sample(fc.shuffledSubarray(placed, { minLength: 5, maxLength: 5 }), {
   seed: 104,
@@ -22,6 +22,7 @@ const [sample] = await fc.sample(fc.shuffledSubarray(placed, { minLength: 5, max
 
 test.each([
   ...sample,
+  { days: 28, minutes: 15, level: 'staff', isPlaced: true, missed: [3, 17] },
   // A search from scratch would trade one of their promised steps for another.
   { days: 7, minutes: 40, level: 'senior', isPlaced: true },
   { days: 16, minutes: 15, level: 'mid' },
