@@ -92,8 +92,11 @@ export async function transact<Result>(
 ): Promise<Result> {
   const markWrite = nextWrite();
   async function marked(connection: Connection): Promise<Result> {
+    const result = await work({ ...connection, userId });
+    // It is last, since on PostgreSQL it fails after an error that the work has caught. A commit would roll back in
+    // silence.
     await markWrite(connection.query, userId);
-    return work({ ...connection, userId });
+    return result;
   }
   return (await database()).transact(userId, marked, options);
 }

@@ -42,10 +42,7 @@ export function openWriter(url: string, schema: string): Writer {
       async (prisma) => {
         const client = current!;
         await lockUser(client, userId, maxWaitMs);
-        const result = await work({ prisma, query: queryOn(client) });
-        // Fails after an error that the work has caught.
-        await client.query('SELECT 1');
-        return result;
+        return work({ prisma, query: queryOn(client) });
       },
       // The watchdog comes first. After Prisma's own rollback, raw SQL would run outside the transaction.
       { maxWait: maxTransactionMs, timeout: maxWaitMs + maxTransactionMs },
