@@ -59,8 +59,11 @@ test('a guest who gets the browser back has their cookie before any tab loads ag
   other.reloadIfOutdated();
   await vi.advanceTimersByTimeAsync(500);
   expect([document.body.hidden, vi.mocked(location.reload).mock.calls]).toEqual([true, []]);
+  const openedMeanwhile = await openTab();
+  expect(openedMeanwhile.isTabOutdated()).toBe(false);
   found.resolve({ kind: 'found', proof: guest.proof });
   await left;
+  expect(openedMeanwhile.isTabOutdated()).toBe(true);
   // As at the storage's event.
   other.reloadIfOutdated();
   await vi.advanceTimersByTimeAsync(100);

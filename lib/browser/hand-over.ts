@@ -105,7 +105,10 @@ async function reopenGuest(guest: BrowserUser): Promise<void> {
   document.body.hidden = true;
   const reply = await findGuest(guest, maxReturnMs);
   const isReturning = reply?.kind !== 'found' || reply.next !== undefined;
-  if (browserUser().id === guest.id) writeLocal(userKey, { ...browserUser(), isReturning, awaitsCookie: undefined });
+  if (browserUser().id !== guest.id) return;
+  // A tab that was opened meanwhile shows a visitor's page.
+  if (!isReturning) resetTabs();
+  writeLocal(userKey, { ...browserUser(), isReturning, awaitsCookie: undefined });
 }
 
 async function passTo(next: BrowserUser, former: BrowserUser, keepsThisTab = false): Promise<void> {
