@@ -4,7 +4,10 @@
 export type ChangeTopic = 'work' | 'drafts';
 
 /** For one tab. A mark stays the same until somebody else changes its topic. */
-export type ChangeMarks = Readonly<Record<ChangeTopic, string>>;
+export type ChangeMarks = Readonly<Record<ChangeTopic, string>> & {
+  /** Names the server's process. Before it started, a restore may have taken back what this tab itself has saved. */
+  readonly start?: string;
+};
 
 /** A request that names its tab in this header gets `changes` in the replies of /api/me and /api/reviews. */
 export const tabHeader = 'Fencepost-Tab';

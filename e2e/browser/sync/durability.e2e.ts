@@ -1,5 +1,5 @@
-// “Saved” is a promise. This test kills the server again and again, without warning, in the middle of a review. The
-// database must then have every review that the browser was told is saved, each once.
+// “Saved” is a promise. It holds when the server is killed in the middle of a review, and for an open draft also when
+// the operator restores a backup.
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -8,8 +8,10 @@ import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { expectLeft, gradeCard } from '../../support/answers/card.ts';
 import { freePort } from '../../support/free-port.ts';
+import { allSent } from '../../support/outbox.ts';
+import { hydrated } from '../../support/scripts.ts';
 import { markRead } from '../../support/site/given-work.ts';
-import { root, startSite } from '../../support/site/own-site.ts';
+import { root, runFencepost, startSite } from '../../support/site/own-site.ts';
 import { test } from '../../support/test.ts';
 
 const port = await freePort();
@@ -74,5 +76,30 @@ test('killing the server at any moment loses no review that the browser was told
     await expectLeft(page, 20 - kept.length);
   } finally {
     await server.stop('SIGKILL');
+  }
+});
+
+test('an open tab sends its draft again after a restore has taken it back', async ({ page }, testInfo) => {
+  const [database, backup] = ['site.db', 'backup.db'].map((name) => testInfo.outputPath(name));
+  const run = async (command: string) =>
+    expect(await runFencepost([command, backup], { DATABASE_URL: `file:${database}` })).toMatchObject({ status: 0 });
+  let site = await startSite(database);
+  const exported = async () => (await page.request.get(`${site.address}/api/export/data.json`)).text();
+  try {
+    await markRead(page, ['leases'], site.address);
+    await run('backup');
+    await page.goto(`${site.address}/practice/cron`);
+    await hydrated(page.getByLabel('Your answer'));
+    await page.getByLabel('Your answer').fill('after the backup');
+    await expect.poll(exported).toContain('after the backup');
+    await allSent(page);
+    await site.stop();
+    await run('restore');
+    site = await startSite(database, { port: site.port });
+    expect(await exported()).not.toContain('after the backup');
+    await page.evaluate(() => window.dispatchEvent(new Event('focus')));
+    await expect.poll(exported).toContain('after the backup');
+  } finally {
+    await site.stop();
   }
 });

@@ -81,6 +81,15 @@ test('after a failure the parts fetch once more, although the marks are the same
   expect(fetches()).toEqual([2, 2]);
 });
 
+test('the parts fetch once for each process of the server that they have not heard from', async () => {
+  const fetches = openPage();
+  for (const start of ['one', 'two', 'one', 'two']) {
+    server.marks = { ...server.marks, start };
+    await comeBack();
+  }
+  expect(fetches()).toEqual([2, 2]);
+});
+
 test('a page that had no marks when it was loaded takes its first ones for a change', async () => {
   const fetchAgain = vi.fn(async () => true);
   tab.onChange(fetchAgain, { isCurrent: true });

@@ -16,6 +16,8 @@ export const tabHeaders: Readonly<Record<string, string>> = { [tabHeader]: newId
 
 /** Null if the server has not told them when it was last asked. */
 let known: ChangeMarks | null | undefined;
+/** Several processes may answer in turns. */
+const knownStarts = new Set<string | undefined>();
 let savedAt = -Infinity;
 /** The last return has asked nothing, and no reply has told since. */
 let hasRested = false;
@@ -32,10 +34,11 @@ export const changeCount = (topic: ChangeTopic): number => counts.work + (topic 
 
 /** Without marks, anything may have changed. The first ones arrive with the page, and stand for what it shows. */
 export function noteChanges(marks: ChangeMarks | undefined): void {
-  if (!marks || known === null) counts.work += 1;
+  if (!marks || known === null || (known && !knownStarts.has(marks.start))) counts.work += 1;
   else if (known)
     for (const topic of ['work', 'drafts'] as const) if (marks[topic] !== known[topic]) counts[topic] += 1;
   known = marks ?? null;
+  knownStarts.add(marks?.start);
 }
 
 /** For the reply to a save. */
