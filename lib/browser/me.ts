@@ -84,8 +84,8 @@ export async function askAgain(): Promise<boolean> {
     headers: { Accept: 'application/json', ...tabHeaders },
     signal: AbortSignal.timeout(timeoutMs),
   });
-  noteChanges(reply?.changes);
   if (reply) noteServerTime(reply.now, sentAt, Date.now());
+  noteChanges(reply?.changes);
   take(reply);
   return reply !== null;
 }

@@ -5,8 +5,8 @@ export type ChangeTopic = 'work' | 'drafts';
 
 /** For one tab. A mark stays the same until somebody else changes its topic. */
 export type ChangeMarks = Readonly<Record<ChangeTopic, string>> & {
-  /** Names the server's process. Before it started, a restore may have taken back what this tab itself has saved. */
-  readonly start?: string;
+  /** When the server's process started. Before that, a restore may have taken back what this tab itself has saved. */
+  readonly startedAt?: number;
 };
 
 /** A request that names its tab in this header gets `changes` in the replies of /api/me and /api/reviews. */

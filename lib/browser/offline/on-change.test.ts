@@ -81,13 +81,14 @@ test('after a failure the parts fetch once more, although the marks are the same
   expect(fetches()).toEqual([2, 2]);
 });
 
-test('the parts fetch once for each process of the server that they have not heard from', async () => {
+test('the parts fetch once after a new start of the server, and not for its older processes', async () => {
   const fetches = openPage();
-  for (const start of ['one', 'two', 'one', 'two']) {
-    server.marks = { ...server.marks, start };
+  const loadedAt = Date.now();
+  for (const afterMs of [-2, -1, 1, -2, 1]) {
+    server.marks = { ...server.marks, startedAt: loadedAt + afterMs };
     await comeBack();
   }
-  expect(fetches()).toEqual([2, 2]);
+  expect(fetches()).toEqual([1, 1]);
 });
 
 test('a page that had no marks when it was loaded takes its first ones for a change', async () => {

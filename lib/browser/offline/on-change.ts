@@ -3,7 +3,7 @@
 import { listen, stopAll } from '#lib/listen.ts';
 import { type ChangeMarks, type ChangesReply, type ChangeTopic, tabHeader } from '#lib/sync/change-marks.ts';
 import { newId } from '../storage/id.ts';
-import { noteServerTime } from '../storage/server-time.ts';
+import { noteServerTime, serverTime } from '../storage/server-time.ts';
 import { fetchJson } from './fetch-json.ts';
 import { msSince, onReturn } from './on-return.ts';
 
@@ -16,8 +16,8 @@ export const tabHeaders: Readonly<Record<string, string>> = { [tabHeader]: newId
 
 /** Null if the server has not told them when it was last asked. */
 let known: ChangeMarks | null | undefined;
-/** Several processes may answer in turns. */
-const knownStarts = new Set<string | undefined>();
+/** A process of the server that started before this time is no news. Several may answer in turns. */
+let knownUntil = 0;
 let savedAt = -Infinity;
 /** The last return has asked nothing, and no reply has told since. */
 let hasRested = false;
@@ -34,11 +34,12 @@ export const changeCount = (topic: ChangeTopic): number => counts.work + (topic 
 
 /** Without marks, anything may have changed. The first ones arrive with the page, and stand for what it shows. */
 export function noteChanges(marks: ChangeMarks | undefined): void {
-  if (!marks || known === null || (known && !knownStarts.has(marks.start))) counts.work += 1;
+  const { startedAt = 0 } = marks ?? {};
+  if (!marks || known === null || (known && startedAt > knownUntil)) counts.work += 1;
   else if (known)
     for (const topic of ['work', 'drafts'] as const) if (marks[topic] !== known[topic]) counts[topic] += 1;
+  knownUntil = Math.max(known ? knownUntil : serverTime(), startedAt);
   known = marks ?? null;
-  knownStarts.add(marks?.start);
 }
 
 /** For the reply to a save. */
