@@ -40,7 +40,8 @@ export function fillFile(db: Sqlite.Database, userId: string): number {
 export function fillTables(userId: string, except: readonly string[] = []): Promise<readonly string[]> {
   const model = new Sqlite(':memory:');
   for (const { sql } of readMigrations()) model.exec(sql);
-  const samples = sampleRows(model, userId).filter(({ table }) => !except.includes(table));
+  // The transaction itself writes to LastWrite.
+  const samples = sampleRows(model, userId).filter(({ table }) => ![...except, 'LastWrite'].includes(table));
   model.close();
   return transact(userId, async (tx) => {
     const filled: string[] = [];
