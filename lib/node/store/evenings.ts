@@ -5,7 +5,7 @@ import { chapterNow } from '#content/path.ts';
 import { stepSchema } from '#lib/plan/step-schema.ts';
 import type { Step } from '#lib/plan/types.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
-import type { Evening } from './generated/client.ts';
+import { inMs } from './sql.ts';
 
 export type StepOutcome = 'done' | 'moved';
 /** Older releases store the headings at which reading starts and stops; null for the beginning and the end. */
@@ -77,20 +77,24 @@ function toWritten(step: StoredStep): StoredStep | WrittenStep {
   return { ...rest, kind: 'level', level };
 }
 
-function fromRow({ date, startedAt, steps }: Evening): StoredEvening {
+type Row = [date: string, startedAt: number, steps: string];
+
+const selectEvenings = `SELECT date, ${inMs('startedAt')}, steps FROM Evening WHERE userId = :userId`;
+
+function fromRow([date, startedAt, steps]: Row): StoredEvening {
   const all = stepsSchema.parse(JSON.parse(steps)).map(fromWritten);
-  return { date, startedAt: startedAt.getTime(), steps: all.filter((step) => !isOnlyTry(step)), tries: triesIn(all) };
+  return { date, startedAt, steps: all.filter((step) => !isOnlyTry(step)), tries: triesIn(all) };
 }
 
 export async function listEvenings(owner: Owner): Promise<readonly StoredEvening[]> {
-  const { prisma, userId } = await connect(owner);
-  return (await prisma.evening.findMany({ where: { userId }, orderBy: { date: 'asc' } })).map(fromRow);
+  const { query, userId } = await connect(owner);
+  return (await query<Row>(`${selectEvenings} ORDER BY date`, { userId })).map(fromRow);
 }
 
 export async function findEvening(owner: Owner, date: string): Promise<StoredEvening | null> {
-  const { prisma, userId } = await connect(owner);
-  const row = await prisma.evening.findFirst({ where: { userId, date } });
-  return row && fromRow(row);
+  const { query, userId } = await connect(owner);
+  const [row] = await query<Row>(`${selectEvenings} AND date = :date`, { userId, date });
+  return row ? fromRow(row) : null;
 }
 
 /**

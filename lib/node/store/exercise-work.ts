@@ -2,23 +2,20 @@
 import type { CodeDraft, ExerciseResult } from '#lib/practice/code/result.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import type { ExerciseWork } from './generated/client.ts';
+import { inMs } from './sql.ts';
 
 /** `at` is the time of the first review, or else of the pass. */
 export type DatedResult = ExerciseResult & { readonly at: number };
 
+const selectResults = `SELECT exerciseId, CASE WHEN wasRight THEN 'right' WHEN NOT wasRight THEN 'missed' END,
+  passedAt IS NOT NULL, ${inMs('coalesce(reviewedAt, passedAt)')} FROM ExerciseWork
+  WHERE userId = :userId AND coalesce(reviewedAt, passedAt) IS NOT NULL ORDER BY exerciseId`;
+
 /** Of the exercises that were reviewed or passed. */
 export async function listExerciseResults(owner: Owner): Promise<readonly DatedResult[]> {
-  const { prisma, userId } = await connect(owner);
-  const rows = await prisma.exerciseWork.findMany({
-    where: { userId },
-    omit: { draft: true },
-    orderBy: { exerciseId: 'asc' },
-  });
-  return rows.flatMap(({ exerciseId, wasRight, reviewedAt, passedAt }): DatedResult[] => {
-    const at = reviewedAt ?? passedAt;
-    const review = wasRight === null ? null : wasRight ? 'right' : 'missed';
-    return at ? [{ exercise: exerciseId, review, isPassed: passedAt !== null, at: at.getTime() }] : [];
-  });
+  const { query, userId } = await connect(owner);
+  const rows = await query<[string, ExerciseResult['review'], number, number]>(selectResults, { userId });
+  return rows.map(([exercise, review, isPassed, at]) => ({ exercise, review, isPassed: isPassed === 1, at }));
 }
 
 export async function findCodeDraft(owner: Owner, exerciseId: string): Promise<CodeDraft | null> {

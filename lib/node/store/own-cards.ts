@@ -109,8 +109,8 @@ export async function listUnstarted(userId: string, count: number): Promise<read
 }
 
 export async function countOwnCards(owner: Owner): Promise<number> {
-  const { prisma, userId } = await connect(owner);
-  return prisma.ownCard.count({ where: { userId } });
+  const { query, userId } = await connect(owner);
+  return (await query<[number]>('SELECT count(*) FROM OwnCard WHERE userId = :userId', { userId }))[0]![0];
 }
 
 /** The rows of these texts, in the order of their gaps. */

@@ -4,6 +4,7 @@ import { defaultDepth } from '#lib/cards/depth.ts';
 import { dateAt, isDate, isZone } from '#lib/day.ts';
 import { type InterviewOutcome, outcomes, type PlanPromise, type PlanSettings } from '#lib/plan/types.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
+import { inMs } from './sql.ts';
 
 export type StoredSettings = PlanSettings & {
   readonly zone: string;
@@ -14,24 +15,39 @@ export type StoredSettings = PlanSettings & {
   readonly isStopped: boolean;
 };
 
+type SettingsRow = [
+  interview: string | null,
+  minutes: number,
+  level: string,
+  kept: string,
+  zone: string,
+  outcome: string | null,
+  isStopped: number,
+  changedAt: number,
+  startedOn: string | null,
+];
+
+/** A plan of an older release has no first day. */
+const selectSettings = `SELECT interview, minutes, level, kept, zone, outcome, stoppedAt IS NOT NULL,
+  ${inMs('changedAt')}, coalesce(startedOn, (SELECT min(date) FROM Evening WHERE userId = :userId))
+  FROM Plan WHERE userId = :userId`;
+
 /** Null if the learner has not chosen any. */
 export async function findSettings(owner: Owner): Promise<StoredSettings | null> {
-  const { prisma, userId } = await connect(owner);
-  const row = await prisma.plan.findFirst({ where: { userId }, omit: { promised: true } });
+  const { query, userId } = await connect(owner);
+  const [row] = await query<SettingsRow>(selectSettings, { userId });
   if (!row) return null;
-  const zone = isZone(row.zone) ? row.zone : 'UTC';
-  // A plan of an older release has no first day.
-  const startedOn =
-    row.startedOn ?? (await prisma.evening.aggregate({ where: { userId }, _min: { date: true } }))._min.date;
+  const [interview, minutes, level, kept, storedZone, outcome, isStopped, changedAt, startedOn] = row;
+  const zone = isZone(storedZone) ? storedZone : 'UTC';
   return {
-    interview: row.interview !== null && isDate(row.interview) ? row.interview : null,
-    minutes: row.minutes,
-    level: depths.find((depth) => depth === row.level) ?? defaultDepth,
+    interview: interview !== null && isDate(interview) ? interview : null,
+    minutes,
+    level: depths.find((depth) => depth === level) ?? defaultDepth,
     zone,
-    startedOn: startedOn ?? dateAt(row.changedAt.getTime(), zone),
-    outcome: outcomes.find((one) => one === row.outcome) ?? null,
-    isStopped: row.stoppedAt !== null,
-    kept: JSON.parse(row.kept) as readonly string[],
+    startedOn: startedOn ?? dateAt(changedAt, zone),
+    outcome: outcomes.find((one) => one === outcome) ?? null,
+    isStopped: isStopped === 1,
+    kept: JSON.parse(kept) as readonly string[],
   };
 }
 
@@ -56,9 +72,9 @@ export async function saveSettings(
 
 /** Null before the first evening of a plan with a date. */
 export async function findPromise(owner: Owner): Promise<PlanPromise | null> {
-  const { prisma, userId } = await connect(owner);
-  const row = await prisma.plan.findFirst({ where: { userId }, select: { promised: true } });
-  return JSON.parse(row?.promised ?? 'null') as PlanPromise | null;
+  const { query, userId } = await connect(owner);
+  const [row] = await query<[string | null]>('SELECT promised FROM Plan WHERE userId = :userId', { userId });
+  return JSON.parse(row?.[0] ?? 'null') as PlanPromise | null;
 }
 
 export async function savePromise({ prisma, userId }: Transaction, promise: PlanPromise): Promise<void> {

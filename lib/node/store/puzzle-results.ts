@@ -4,9 +4,9 @@ import { connect, type Owner, type Transaction } from './database.ts';
 type PuzzleBest = { readonly puzzle: string; readonly best: number };
 
 export async function listPuzzlesWon(owner: Owner): Promise<readonly PuzzleBest[]> {
-  const { prisma, userId } = await connect(owner);
-  const rows = await prisma.levelResult.findMany({ where: { userId }, orderBy: [{ at: 'asc' }, { levelId: 'asc' }] });
-  return rows.map(({ levelId, best }) => ({ puzzle: levelId, best }));
+  const { query, userId } = await connect(owner);
+  const sql = 'SELECT levelId, best FROM LevelResult WHERE userId = :userId ORDER BY at, levelId';
+  return (await query<[string, number]>(sql, { userId })).map(([puzzle, best]) => ({ puzzle, best }));
 }
 
 /** A better result replaces the number and keeps the date; any other changes nothing. */
